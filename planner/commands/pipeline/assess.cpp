@@ -38,26 +38,6 @@
 namespace planner::pipeline {
 namespace {
 
-bool has_compose_keys(const model::Cluster& cluster) {
-  const auto any = [](const std::vector<model::Service>& services) {
-    return std::ranges::any_of(services, &model::Service::has_compose_keys);
-  };
-  return any(cluster.services) || std::ranges::any_of(cluster.stacks, any, &model::StackSource::declared);
-}
-
-/// Returns true if the services that only the spec describes may take values from env files.
-bool needs_variables(const model::Cluster& cluster, const model::InputFiles& inputs) {
-  if (cluster.stacks.empty()) return false;
-  const bool gets_variables = cluster.services.empty() || cluster.storage || cluster.database;
-  if (gets_variables && (inputs.variables || !cluster.stacks.front().env_files.empty())) return true;
-  const auto looks_like_variable = [](const model::Pair& each) {
-    return !each.value.is_given() || each.value->find("${") != std::string::npos;
-  };
-  return std::ranges::any_of(cluster.services, [&](const model::Service& service) {
-    return cluster.stacks.front().variables_at_deploy || std::ranges::any_of(service.env, looks_like_variable);
-  });
-}
-
 /// Returns the errors in the compose files.
 std::vector<text::Finding> load_services(model::Cluster& cluster, std::string_view file,
                                          const model::InputFiles& inputs) {
@@ -65,10 +45,27 @@ std::vector<text::Finding> load_services(model::Cluster& cluster, std::string_vi
   std::vector<text::Finding> errors;
   const bool has_files = !cluster.compose.empty() || cluster.lists_stacks();
   const bool needs_placeholders = !has_files && cluster.services.empty();
-  if (has_files || has_compose_keys(cluster) || needs_variables(cluster, inputs))
+  const bool has_values = !cluster.stacks.empty() && (inputs.variables || !cluster.stacks.front().env_files.empty());
+  if (has_files || (!cluster.stacks.empty() && (!needs_placeholders || has_values)))
     errors = compose::read_compose(cluster, file, inputs);
   if (needs_placeholders) cluster.services = stackfile::placeholder_services(cluster.topology);
   layout::name_bases(cluster.bases, errors);
+  return errors;
+}
+
+bool is_error_of_spec(const text::Finding& error) { return error.rule == "invalid-compose" && error.where.file <= 0; }
+
+/// Returns the errors of a spec together with those in the values of its services, so that one run shows them all.
+std::vector<text::Finding> with_errors_of_services(layout::Reading reading, std::string_view file,
+                                                   const model::InputFiles& inputs) {
+  std::vector<text::Finding>& errors = reading.findings;
+  if (!reading.unfinished || reading.unfinished->stacks.empty()) return errors;
+  std::set<std::pair<int, int>> lines;
+  for (const text::Finding& error : errors) lines.emplace(error.where.file, error.where.line);
+  for (text::Finding& error : load_services(*reading.unfinished, file, inputs))
+    if (is_error_of_spec(error) && !lines.contains({error.where.file, error.where.line}))
+      errors.push_back(std::move(error));
+  std::ranges::stable_sort(errors, {}, &text::Finding::where);
   return errors;
 }
 
@@ -164,7 +161,7 @@ Opened open_all_stacks(std::string_view text, std::string_view file, const model
     return {std::nullopt, {std::move(*refused)}, {}};
   if (intake::kind_of("-", text) == intake::FileKind::dump) return read_and_open_dump(text, file, inputs);
   layout::Reading reading = guesses::read_spec_with_advice(text, file, inputs.read);
-  if (!reading.cluster) return {std::nullopt, std::move(reading.findings), {}};
+  if (!reading.cluster) return {std::nullopt, with_errors_of_services(std::move(reading), file, inputs), {}};
   Opened opened = open_services(std::move(*reading.cluster), file, inputs);
   if (!opened.cluster || !opened.compose.empty()) return opened;
   std::vector<text::Finding> errors = check_declared_quorums(*opened.cluster, reading.quorums, file);
@@ -192,16 +189,12 @@ std::vector<text::Finding> errors_for_deploy(const model::Cluster& cluster, std:
 }
 
 Opened open_services(model::Cluster cluster, std::string_view file, const model::InputFiles& inputs) {
-  const bool reads_spec_as_compose = has_compose_keys(cluster);
   Opened opened{std::move(cluster), {}, {}};
   opened.compose = load_services(*opened.cluster, file, inputs);
   if (const auto large = std::ranges::find(opened.compose, "too-large", &text::Finding::rule);
       large != opened.compose.end())
     return {std::nullopt, {*large}, {}};
-  const auto is_in_spec = [](const text::Finding& each) {
-    return each.rule == "invalid-compose" && each.where.file <= 0;
-  };
-  if (reads_spec_as_compose && std::ranges::any_of(opened.compose, is_in_spec))
+  if (std::ranges::any_of(opened.compose, is_error_of_spec))
     return invalid_spec(*opened.cluster, std::move(opened.compose));
   if (std::optional<text::Finding> refused = refuse_large_cluster(*opened.cluster, file))
     return {std::nullopt, {std::move(*refused)}, {}};

@@ -20,6 +20,7 @@
 #include "planner/input/layout/place_names.hpp"
 #include "planner/input/live/free_resources.hpp"
 #include "planner/input/live/live_cluster.hpp"
+#include "planner/input/stackfile/read_service.hpp"
 #include "planner/input/stackfile/stack.hpp"
 #include "planner/input/stackfile/stack_names.hpp"
 
@@ -110,7 +111,8 @@ void follow_spec(std::vector<model::Service> of_spec, Opened& opened) {
     if (found == by_name.end()) continue;
     if (std::optional<std::vector<model::Text>>& uses = found->second->uses = declared.uses)
       std::erase_if(*uses, [&](const model::Text& name) { return absent.contains(*name); });
-    for (const model::Pair& label : declared.labels)
+    if (!declared.compose_keys) continue;
+    for (const model::Pair& label : stackfile::read_service({declared.name, {}, declared.compose_keys->tree}).labels)
       if (label.name->starts_with("swarmplan.")) found->second->labels.insert(found->second->labels.begin(), label);
   }
   if (model::implied_stack(cluster) == model::kUnknownStack) cluster.stacks.front().name = cluster.name;

@@ -1,6 +1,6 @@
-// Runs the conversion steps in order: converts each file to the long form that deploy reads, merges the files, converts
-// or removes the keys that deploy ignores, reads each service, and applies the spec's own table for it. All values keep
-// their positions. Stack files that are judged as they are written pass the same steps without the rules of Compose.
+// Runs the conversion steps in order: converts each file to the long form that deploy reads, merges the files and the
+// spec, converts or removes the keys that deploy ignores, and reads each service. All values keep their positions.
+// Stack files that are judged as they are written pass the same steps without the rules of Compose.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -89,10 +89,9 @@ void choose_by_profile(Conversion& conversion, yaml::YamlValue& services, const 
                      "add [" + table + "services.NAME] to the spec, or give an --env-file with COMPOSE_PROFILES");
 }
 
-void check_images(Conversion& conversion, const yaml::YamlValue& services, const model::Cluster& cluster) {
+void check_images(Conversion& conversion, const yaml::YamlValue& services) {
   for (const yaml::YamlField& service : services.entries) {
-    const model::Service* spec = in_spec(cluster, service.key);
-    if (service.value.find("image") != nullptr || (spec != nullptr && !spec->image->empty())) continue;
+    if (service.value.find("image") != nullptr || service.where.file <= 0) continue;  // check_names reports the spec's
     if (service.value.find("extends") != nullptr) continue;  // `extends` is reported, and may add an image
     if (conversion.on_hosts && service.value.find("profiles") != nullptr) continue;  // it does not run
     const bool builds = service.value.find("build") != nullptr;
@@ -119,7 +118,7 @@ void check_names(Conversion& conversion, const yaml::YamlValue& services, const 
   std::vector<std::string_view> names;
   for (const yaml::YamlField& service : services.entries) names.emplace_back(service.key);
   for (const model::Service& service : cluster.services) {
-    if (!service.image->empty() || services.find(service.name) != nullptr) continue;
+    if (service.compose_keys->tree.find("image") != nullptr || services.find(service.name) != nullptr) continue;
     const std::string_view near = text::nearest(service.name, names);
     conversion.errors.push_back(
         {.rule = "unknown-reference",
@@ -201,14 +200,29 @@ std::vector<model::Service> services_of(Conversion& conversion, const yaml::Yaml
   for (const yaml::YamlField& entry : services.entries) {
     const model::Service* spec = in_spec(cluster, entry.key);
     model::Service placed = spec != nullptr ? *spec : unplaced(cluster, stack, entry.key);
-    if (cluster.control == model::Control::centralized && !placed.on_written && places_itself(entry.value))
+    if (cluster.control == model::Control::centralized && !placed.on_written && places_itself(entry.value, placed))
       placed.on = {model::Role::manager, model::Role::loadbalancer, model::Role::worker};
-    result.push_back(with_spec(read_converted(conversion, entry), placed));
+    result.push_back(with_own_keys(read_converted(conversion, entry), placed));
     tell_preferences(conversion, entry.value, result.back());
   }
-  for (const model::Service& service : cluster.services)
-    if (std::ranges::find(result, service.name, &model::Service::name) == result.end()) result.push_back(service);
   return result;
+}
+
+/// Checks the services of the files before the spec adds to them. Returns false if the files lack services.
+bool check_services_of_files(Conversion& conversion, yaml::YamlValue& root, const model::Cluster& cluster,
+                             const model::StackSource& stack) {
+  if (stack.files.empty()) return true;
+  yaml::YamlValue& services = yaml::mapping_in(root, "services");
+  const bool may_have_only_objects = stack.as_written && (!stack.prefix.empty() || cluster.stacks.size() > 1);
+  if (services.entries.empty() && !may_have_only_objects) {
+    conversion.error(root, "services", "it has no services",
+                     conversion.as_written ? "add services" : "add services, or remove the file from [stack] compose");
+    return false;
+  }
+  std::erase_if(services.entries, [](const yaml::YamlField& service) { return !service.value.is_mapping(); });
+  check_names(conversion, services, cluster, stack);
+  if (!stack.given) check_moved_services(conversion, cluster, stack);
+  return true;
 }
 
 void convert_for_hosts(Conversion& conversion, yaml::YamlValue root, const model::Cluster& cluster,
@@ -217,27 +231,19 @@ void convert_for_hosts(Conversion& conversion, yaml::YamlValue root, const model
   yaml::YamlValue analysed = as_analysed(conversion, root);
   check_defined(conversion, analysed);
   content.services = services_of(conversion, yaml::mapping_in(analysed, "services"), cluster, stack);
-  add_spec_for_hosts(conversion, root, cluster);
+  finish_for_hosts(root, cluster);
   content.objects.volumes = yaml::mapping_in(analysed, "volumes").entries;
   content.tree = model::ComposeTree(std::move(root));
 }
 
 void convert(Conversion& conversion, yaml::YamlValue root, const model::Cluster& cluster,
              const model::StackSource& stack, model::StackContent& content) {
+  if (!check_services_of_files(conversion, root, cluster, stack) || !merge_spec(conversion, root, cluster, stack)) return;
   yaml::YamlValue& services = yaml::mapping_in(root, "services");
-  const bool may_have_only_objects = stack.as_written && (!stack.prefix.empty() || cluster.stacks.size() > 1);
-  if (services.entries.empty() && !may_have_only_objects && !stack.files.empty())
-    return conversion.error(
-        root, "services", "it has no services",
-        conversion.as_written ? "add services" : "add services, or remove the file from [stack] compose");
-  std::erase_if(services.entries, [](const yaml::YamlField& service) { return !service.value.is_mapping(); });
-  if (!stack.files.empty()) check_names(conversion, services, cluster, stack);
-  if (!stack.files.empty() && !stack.given) check_moved_services(conversion, cluster, stack);
-  if (!add_compose_keys(conversion, services, cluster)) return;
   if (!conversion.as_written) choose_by_profile(conversion, services, cluster);
-  check_images(conversion, services, cluster);
+  check_images(conversion, services);
   if (!conversion.as_written) {
-    read_env_files(conversion, root, cluster.services);
+    read_env_files(conversion, root);
     fill_bare_names(conversion, root);
   }
   if (conversion.is_full()) return;
@@ -280,7 +286,7 @@ void check_defined(Conversion& conversion, const yaml::YamlValue& root) {
   };
   const auto check = [&](std::string_view section, const std::string& name, const yaml::YamlValue& at,
                          const std::string& service) {
-    // The spec declares nothing: the stack defines what its services name.
+    // The spec need not declare what its services name.
     if (at.where.file > 0 && !name.empty() && name.find('$') == std::string::npos && !defined(section, name))
       conversion.error(at, fmt::format("services.{}.{}", service, section),
                        fmt::format("{} is not defined: {} refuses the file", name, conversion.reader()),
@@ -305,14 +311,12 @@ void check_defined(Conversion& conversion, const yaml::YamlValue& root) {
 model::StackContent convert_stack(Conversion& conversion, const model::Cluster& cluster,
                                   const model::StackSource& stack) {
   model::StackContent content;
-  if (stack.files.empty() && std::ranges::none_of(cluster.services, &model::Service::has_compose_keys))
-    content.services = cluster.services;
-  else if (stack.files.empty())
+  if (stack.files.empty())
     convert(conversion, yaml::new_mapping({.where = stack.where}), cluster, stack, content);
   else if (std::optional<yaml::YamlValue> root =
                stack.as_written ? read_as_written(conversion, cluster, stack) : read_files(conversion, cluster, stack))
     convert(conversion, std::move(*root), cluster, stack, content);
-  keep_fixed_variables(conversion, cluster, content.tree);
+  keep_fixed_variables(conversion, content.tree);
   std::ranges::stable_sort(conversion.changes, {},
                            [](const model::ComposeChange& change) { return std::tie(change.file, change.where.line); });
   content.changes = std::move(conversion.changes);

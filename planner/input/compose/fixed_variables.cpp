@@ -4,7 +4,6 @@
 
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/word_list.hpp"
-#include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/input/compose/steps.hpp"
 
 namespace planner::compose {
@@ -14,16 +13,6 @@ void add_positions(const yaml::YamlValue& value, std::set<text::SourceRange>& po
   positions.insert(value.where);
   for (const yaml::YamlValue& item : value.items) add_positions(item, positions);
   for (const yaml::YamlField& entry : value.entries) add_positions(entry.value, positions);
-}
-
-/// Removes the settings for which `with_spec` takes those of the spec.
-void drop_replaced(yaml::YamlValue& service, const model::Service& spec) {
-  if (spec.image.is_given()) yaml::take(service, "image");
-  if (!spec.command.empty()) yaml::take(service, "command");
-  if (!spec.entrypoint.empty()) yaml::take(service, "entrypoint");
-  if (spec.healthcheck && !only_sets_start_period(*spec.healthcheck)) yaml::take(service, "healthcheck");
-  if (spec.replicas.is_given() || spec.is_global()) yaml::take(yaml::mapping_in(service, "deploy"), "replicas");
-  for (const model::Pair& variable : spec.env) yaml::take(yaml::mapping_in(service, "environment"), *variable.name);
 }
 
 }  // namespace
@@ -50,14 +39,10 @@ void fix_variables(Conversion& conversion, const yaml::YamlValue& setting, std::
     conversion.outside.fixed.push_back({name, path, setting.where});
 }
 
-void keep_fixed_variables(Conversion& conversion, const model::Cluster& cluster, const model::ComposeTree& tree) {
+void keep_fixed_variables(Conversion& conversion, const model::ComposeTree& tree) {
   if (conversion.outside.fixed.empty()) return;
-  yaml::YamlValue root = tree.root();
-  for (const model::Service& spec : cluster.services)
-    if (yaml::YamlValue* service = yaml::value_in(yaml::mapping_in(root, "services"), spec.name))
-      drop_replaced(*service, spec);
   std::set<text::SourceRange> positions;
-  add_positions(root, positions);
+  add_positions(tree.root(), positions);
   std::set<std::string> left_out;
   for (const model::LeftOutService& service : conversion.source.left_out) left_out.insert("services." + service.name);
 

@@ -10,6 +10,7 @@
 #include "planner/base/docker/template.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/input/compose/steps.hpp"
+#include "planner/input/stackfile/read_service.hpp"
 #include "planner/input/stackfile/service_tree.hpp"
 
 namespace planner::compose {
@@ -67,6 +68,23 @@ void drop_private_ports(Conversion& scratch, yaml::YamlValue& root) {
   }
 }
 
+/// Compose does not restart a container by default, and misreads a policy of Swarm that has no condition.
+void set_restart(yaml::YamlValue& service) {
+  const std::string restart = stackfile::compose_restart_of(stackfile::read_service({"", {}, service}).restart);
+  yaml::take(yaml::mapping_in(service, "deploy"), "restart_policy");
+  yaml::set(service, "restart", yaml::new_text(restart, service));
+}
+
+/// Without a Swarm, the labels of the spec are those of the containers.
+void move_labels(yaml::YamlValue& service) {
+  yaml::YamlValue staying = yaml::take(yaml::mapping_in(service, "deploy"), "labels").value_or(yaml::new_mapping());
+  for (const yaml::YamlField& label : std::exchange(staying.entries, {})) {
+    yaml::YamlValue& labels = label.value.where.file > 0 ? staying : yaml::mapping_in(service, "labels");
+    yaml::set(labels, label.key, label.value);
+  }
+  yaml::add_if_any(yaml::mapping_in(service, "deploy"), "labels", std::move(staying));
+}
+
 }  // namespace
 
 void settle_for_hosts(Conversion& conversion, yaml::YamlValue& root, const model::Cluster& cluster) {
@@ -99,18 +117,19 @@ yaml::YamlValue as_analysed(const Conversion& conversion, yaml::YamlValue root) 
   return root;
 }
 
-void add_spec_for_hosts(Conversion& conversion, yaml::YamlValue& root, const model::Cluster& cluster) {
-  yaml::YamlValue over = yaml::new_mapping();
-  yaml::YamlValue& services = yaml::mapping_in(over, "services");
+void finish_for_hosts(yaml::YamlValue& root, const model::Cluster& cluster) {
   for (const model::Service& service : cluster.services) {
-    yaml::YamlValue& keys = yaml::add(services, service.name, stackfile::container_tree(service));
-    if (model::is_blank(service.image)) yaml::take(keys, "image");
-    const yaml::YamlField* written = root.get("services")->find(service.name);
-    const bool has_policy = service.compose_keys && service.compose_keys->written.contains("restart");
-    if (!service.restart && written != nullptr && (written->where.file > 0 || has_policy)) yaml::take(keys, "restart");
+    yaml::YamlValue& services = yaml::mapping_in(root, "services");
+    const bool is_only_in_spec = services.find(service.name)->where.file <= 0;
+    yaml::YamlValue& keys = yaml::mapping_in(services, service.name);
+    const model::ComposeKeys& spec = *service.compose_keys;
+    const bool has_table = spec.is_written_as("deploy.restart_policy", "restart") && keys.find("restart") == nullptr;
+    if (has_table || (is_only_in_spec && !spec.written.contains("deploy.restart_policy"))) set_restart(keys);
+    if (!spec.written.contains("deploy.labels") || spec.is_written_as("deploy.labels", "labels")) move_labels(keys);
+    // Each host runs one container, unless the service says otherwise under `deploy`.
+    if (spec.is_written_as("deploy.replicas", "replicas")) yaml::take(yaml::mapping_in(keys, "deploy"), "replicas");
+    if (yaml::is_empty(yaml::mapping_in(keys, "deploy"))) yaml::take(keys, "deploy");
   }
-  lengthen(conversion, over);
-  merge_compose(root, std::move(over));
 }
 
 }  // namespace planner::compose

@@ -42,7 +42,7 @@ void join_lists(std::string_view key, yaml::YamlValue& base, yaml::YamlValue ove
     });
     if (same == base.items.end())
       base.items.push_back(std::move(item));
-    else
+    else if (!id.empty())
       *same = std::move(item);
   }
 }

@@ -130,7 +130,7 @@ void settle_file(Conversion& conversion, yaml::YamlField& object, const FileKind
   if (conversion.as_written) return;  // the verdict does not depend on the content
   const bool is_added = conversion.added_objects.contains(object.key);
   const std::string beside_spec =
-      text::path_from(is_added ? "" : conversion.project_folder, docker::literal_of(file->text));
+      conversion.from_spec(is_added ? text::SourceRange() : file->where, docker::literal_of(file->text));
   const std::string shown = text::path_from(conversion.spec_folder, beside_spec);
   model::FileReading reading = conversion.read(shown);
   if (is_added && reading.saved) reading.text = reading.saved;  // The file may be of any kind, so each byte counts.
@@ -157,7 +157,7 @@ void settle_file(Conversion& conversion, yaml::YamlField& object, const FileKind
 /// docker compose names volumes after its project, a stack after itself.
 void tell_new_volumes(Conversion& conversion, const yaml::YamlValue& volumes) {
   const auto fresh = std::ranges::find_if(volumes.entries, [](const yaml::YamlField& volume) {
-    return !is_external(volume.value) && volume.value.find("name") == nullptr;
+    return volume.where.file > 0 && !is_external(volume.value) && volume.value.find("name") == nullptr;
   });
   if (fresh == volumes.entries.end()) return;
   yaml::YamlValue at = fresh->value;

@@ -117,14 +117,9 @@ class StackReader {
 
   model::StackContent convert_in_mode(VariableMode mode, Conversion& conversion, const model::StackSource& stack) {
     conversion.mode = mode;
-    std::vector<model::Service> declared = cluster_.services;
-    for (model::Service& service : cluster_.services) {
+    for (const model::Service& service : cluster_.services)
       if (service.strict_zone) conversion.divided_services.insert(service.name);
-      if (stack.variables_at_deploy) interpolate_service(conversion, service);
-    }
-    model::StackContent content = convert_stack(conversion, cluster_, stack);
-    cluster_.services = std::move(declared);
-    return content;
+    return convert_stack(conversion, cluster_, stack);
   }
 
   /// Returns the content to judge, and sets the content to write if the command needs it.

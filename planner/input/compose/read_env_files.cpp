@@ -29,8 +29,7 @@ const docker::Template* find(const Names& names, std::string_view name) {
 
 class EnvFiles {
  public:
-  /// `spec` is the table of the service in the spec, or null.
-  EnvFiles(Conversion& conversion, const yaml::YamlField& service, const model::Service* spec);
+  EnvFiles(Conversion& conversion, const yaml::YamlField& service);
   void add(const yaml::YamlValue& file);
   void put(std::string name, yaml::YamlValue value);
   /// Replaces the values of the lines with stand-ins, so that the written stack has none of them.
@@ -58,13 +57,11 @@ class EnvFiles {
   model::UnresolvedLines origins_;  // of the entries that have values
 };
 
-EnvFiles::EnvFiles(Conversion& conversion, const yaml::YamlField& service, const model::Service* spec)
+EnvFiles::EnvFiles(Conversion& conversion, const yaml::YamlField& service)
     : environment(yaml::new_mapping(service.value)),
       conversion_(conversion),
       service_(service.key),
       path_(fmt::format("services.{}.env_file", service.key)) {
-  if (spec != nullptr)
-    for (const model::Pair& variable : spec->env) overridden_.insert(*variable.name);
   if (const yaml::YamlValue* own = service.value.get("environment"))
     for (const yaml::YamlField& entry : own->entries) {
       overridden_.insert(entry.key);
@@ -224,12 +221,11 @@ void EnvFiles::add(const yaml::YamlValue& file) {
 
 }  // namespace
 
-void read_env_files(Conversion& conversion, yaml::YamlValue& root, std::span<const model::Service> of_spec) {
+void read_env_files(Conversion& conversion, yaml::YamlValue& root) {
   for (yaml::YamlField& service : yaml::mapping_in(root, "services").entries) {
     std::optional<yaml::YamlValue> files = yaml::take(service.value, "env_file");
     if (!files || files->is_null()) continue;
-    const auto spec = std::ranges::find(of_spec, service.key, &model::Service::name);
-    EnvFiles reader(conversion, service, spec == of_spec.end() ? nullptr : &*spec);
+    EnvFiles reader(conversion, service);
     for (const yaml::YamlValue& file : files->items) {
       reader.add(file);
       if (conversion.is_full()) return;

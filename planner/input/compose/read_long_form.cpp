@@ -157,22 +157,8 @@ std::optional<yaml::YamlValue> read_long_form(Conversion& conversion, const mode
   return to_long_form(conversion, *root) ? std::move(root) : std::nullopt;
 }
 
-bool add_compose_keys(Conversion& conversion, yaml::YamlValue& services, const model::Cluster& cluster) {
-  if (std::ranges::none_of(cluster.services, &model::Service::has_compose_keys)) return true;
-  yaml::YamlValue root = yaml::new_mapping();
-  yaml::YamlValue& of_spec = yaml::mapping_in(root, "services");
-  // Compose's `links` and `container_name` add aliases on the networks of any service, so the tree needs them all.
-  for (const model::Service& service : cluster.services) {
-    if (!service.compose_keys && services.find(service.name) != nullptr) continue;
-    const yaml::YamlValue position{.where = service.where};
-    yaml::YamlValue keys = service.compose_keys ? service.compose_keys->tree : yaml::new_mapping(position);
-    for (const model::Attachment& network : service.networks)
-      add_to_list(keys, "networks", yaml::new_text(*network.name, {.where = network.name.where}));
-    of_spec.entries.push_back({service.name, service.where, std::move(keys)});
-  }
-  if (!is_within_limits(conversion, root) || !to_long_form(conversion, root)) return false;
-  merge_compose(services, std::move(of_spec));
-  return conversion.errors.empty();
+bool convert_to_long_form(Conversion& conversion, yaml::YamlValue& root) {
+  return is_within_limits(conversion, root) && to_long_form(conversion, root);
 }
 
 }  // namespace planner::compose

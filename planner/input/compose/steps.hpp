@@ -16,9 +16,12 @@ namespace planner::compose {
 /// Reads one of cluster.compose and runs the steps for each file. Returns nullopt after reporting an error.
 std::optional<yaml::YamlValue> read_long_form(Conversion& conversion, const model::Cluster& cluster, std::size_t file);
 
-/// Runs the same steps on the keys of Compose in the spec, and merges them into `services` like an override file.
-/// Returns false after an error.
-bool add_compose_keys(Conversion& conversion, yaml::YamlValue& services, const model::Cluster& cluster);
+/// Runs the same steps on a tree that is already read. Returns false if it is too large.
+bool convert_to_long_form(Conversion& conversion, yaml::YamlValue& root);
+
+/// Merges the tables of the spec into `root` like an override file. Returns false after an error.
+bool merge_spec(Conversion& conversion, yaml::YamlValue& root, const model::Cluster& cluster,
+                const model::StackSource& stack);
 
 /// For each file: remove x-… keys, replace or convert variables, convert short forms to long ones, and values to the
 /// types that deploy accepts.
@@ -49,7 +52,7 @@ model::StackContent join_stacks(std::span<model::StackSource> stacks, std::vecto
 void check_defined(Conversion& conversion, const yaml::YamlValue& root);
 
 /// For the merged files: convert env_file to environment, and convert or remove the keys that deploy ignores.
-void read_env_files(Conversion& conversion, yaml::YamlValue& root, std::span<const model::Service> of_spec = {});
+void read_env_files(Conversion& conversion, yaml::YamlValue& root);
 model::DotEnv find_dot_env(Conversion& conversion, const yaml::YamlValue& services);
 void rewrite_services(Conversion& conversion, yaml::YamlValue& root);
 void expect_secrets_of_variables(Conversion& conversion, yaml::YamlValue& root);
@@ -63,11 +66,11 @@ void mount_as_configs(Conversion& conversion, yaml::YamlValue& root, std::span<c
 void check_service(Conversion& conversion, yaml::YamlField& service);
 
 /// In a decentralized plan these take the place of the steps that convert keys for Swarm. `as_analysed` returns the
-/// services that run, in the form that stackfile::read_service needs. `add_spec_for_hosts` merges [services.NAME].
+/// services that run, in the form that stackfile::read_service needs. `finish_for_hosts` runs after the analysis.
 void settle_for_hosts(Conversion& conversion, yaml::YamlValue& root, const model::Cluster& cluster);
 void move_host_files(Conversion& conversion, yaml::YamlValue& root);
 yaml::YamlValue as_analysed(const Conversion& conversion, yaml::YamlValue root);
-void add_spec_for_hosts(Conversion& conversion, yaml::YamlValue& root, const model::Cluster& cluster);
+void finish_for_hosts(yaml::YamlValue& root, const model::Cluster& cluster);
 
 // Variables.
 
@@ -81,9 +84,6 @@ model::StackInput resolve_variables(Conversion& conversion, const model::StackSo
 
 /// Runs the step `interpolate` on one text.
 void interpolate_text(Conversion& conversion, yaml::YamlValue& value, const std::string& path);
-
-/// Does the same for the texts of a table [services.NAME].
-void interpolate_service(Conversion& conversion, model::Service& service);
 
 /// Sets `value` to the text of a compose file that has these parts, as Conversion::mode says.
 void settle_template(Conversion& conversion, yaml::YamlValue& value, const docker::Template& parts,
@@ -106,13 +106,10 @@ void fix_variables(Conversion& conversion, const yaml::YamlValue& setting, std::
                    const std::string& path);
 
 /// Keeps those of the fixed variables whose settings no later file, step or table of the spec has replaced.
-void keep_fixed_variables(Conversion& conversion, const model::Cluster& cluster, const model::ComposeTree& tree);
+void keep_fixed_variables(Conversion& conversion, const model::ComposeTree& tree);
 
-/// Returns true if the spec's health check only adds a start period to that of the compose files.
-bool only_sets_start_period(const model::Healthcheck& check);
-
-/// Applies the spec's settings to a service of the compose files. The spec wins; lists are appended.
-model::Service with_spec(model::Service compose, const model::Service& spec);
+/// Adds what only the spec can say of a service, such as its roles. `spec` is its table, or has the defaults.
+model::Service with_own_keys(model::Service service, const model::Service& spec);
 
 // Converts short forms to mappings.
 
@@ -153,7 +150,7 @@ Profiles find_profiles(Conversion& conversion);
 bool is_chosen(const Profiles& profiles, std::string_view profile);
 
 /// True for a global service, and for one with a constraint on managers, a node or a label. Such services do not get
-/// the constraint on workers that others get. `service` is in the long form.
-bool places_itself(const yaml::YamlValue& service);
+/// the constraint on workers that others get. `service` is in the long form. The `where` of `spec` does not count.
+bool places_itself(const yaml::YamlValue& service, const model::Service& spec);
 
 }  // namespace planner::compose

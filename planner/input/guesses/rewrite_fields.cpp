@@ -7,7 +7,7 @@
 
 #include "planner/input/guesses/other_words.hpp"
 #include "planner/input/guesses/rewrites.hpp"
-#include "planner/input/layout/compose_settings.hpp"
+#include "planner/input/layout/short_names.hpp"
 #include "planner/input/layout/place_names.hpp"
 #include "planner/input/layout/records.hpp"
 #include "planner/input/layout/units.hpp"
@@ -39,7 +39,7 @@ std::optional<Value> text_meant(const layout::Field& field, const Value& value) 
   if (const std::string_view choice = choice_meant(field, value.text); !choice.empty())
     return choice == value.text ? std::nullopt : std::optional(text_value(std::string(choice)));
   if (value.kind != Value::Kind::plain || !value.number()) return std::nullopt;
-  return text_value(field.extra.grammar == &layout::kGoDuration ? value.text + "s" : value.text);
+  return text_value(value.text);
 }
 
 std::optional<Value> labels_meant(const Value& value) {

@@ -7,7 +7,7 @@
 
 #include "planner/base/text/shell_word.hpp"
 #include "planner/input/guesses/rewrites.hpp"
-#include "planner/input/layout/compose_settings.hpp"
+#include "planner/input/layout/short_names.hpp"
 
 namespace planner::guesses {
 namespace {

@@ -4,212 +4,176 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <array>
-#include <map>
+#include <utility>
 
+#include "planner/base/docker/template.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
-#include "planner/input/layout/records.hpp"
+#include "planner/input/layout/compose_values.hpp"
+#include "planner/input/layout/decode_places.hpp"
+#include "planner/input/layout/short_names.hpp"
 
 namespace planner::layout {
 namespace {
 
 using KeyPath = std::vector<std::string>;
 
-/// Returns the key that the spec has for a key of Compose, or else `key`.
-std::string setting_of(std::string_view key) {
-  static const std::map<std::string_view, std::string_view> kOwnKeys{
-      {"constraints", "where"},
-      {"cpu_quota", "limit.cpus"},
-      {"cpus", "limit.cpus"},
-      {"environment", "env"},
-      {"limits", "limit"},
-      {"max_replicas_per_node", "max_per_node"},
-      {"mem_limit", "limit.memory"},
-      {"mem_reservation", "reserve.memory"},
-      {"mode", "global"},
-      {"network_mode", "networks"},
-      {"pids_limit", "limit.pids"},
-      {"platform", "arch"},
-      {"preferences", "spread"},
-      {"reservations", "reserve"},
-      {"restart_policy", "restart"},
-      {"rollback_config", "rollback"},
-      {"scale", "replicas"},
-      {"update_config", "update"},
-  };
-  const auto own = kOwnKeys.find(key);
-  return std::string(own == kOwnKeys.end() ? key : own->second);
+std::string dotted_path(const KeyPath& keys) { return fmt::to_string(fmt::join(keys, ".")); }
+
+/// Turns `{ gpu = 1 }` into the list that Compose has.
+yaml::YamlValue generic_resources_of(yaml::YamlValue amounts) {
+  if (!amounts.is_mapping()) return amounts;
+  yaml::YamlValue list = yaml::new_sequence(amounts);
+  for (yaml::YamlField& amount : amounts.entries) {
+    const yaml::YamlValue position{.where = amount.where};
+    yaml::YamlValue& item = list.items.emplace_back(yaml::new_mapping(position));
+    yaml::YamlValue& resource = yaml::set(item, "discrete_resource_spec", yaml::new_mapping(position));
+    yaml::set(resource, "kind", yaml::new_text(amount.key, position));
+    yaml::set(resource, "value", std::move(amount.value));
+  }
+  return list;
 }
 
-bool is_group_of_keys(std::string_view key) { return text::is_listed(key, " deploy placement resources "); }
+/// In the spec, a mount is a volume by default, and a name of one letter is not a drive of Windows.
+void complete_mount(yaml::YamlValue& mount) {
+  const std::vector<std::string> parts = docker::split_template(mount.text, ':');
+  const bool has_short_name = parts.size() > 1 && parts[0].size() == 1 && text::is_ascii_alnum(parts[0][0]);
+  if (has_short_name && (parts.size() == 2 || (parts.size() == 3 && (parts[2] == "ro" || parts[2] == "rw")))) {
+    mount = yaml::new_mapping(mount);
+    yaml::set(mount, "source", yaml::new_text(parts[0], mount));
+    yaml::set(mount, "target", yaml::new_text(parts[1], mount));
+    if (parts.back() == "ro") yaml::set(mount, "read_only", yaml::new_plain("true", mount));
+  }
+  if (mount.is_mapping() && mount.find("type") == nullptr) yaml::set(mount, "type", yaml::new_text("volume", mount));
+}
 
-/// Returns true if Compose has each key inside the value, and has a list or a mapping wherever the value has one.
-bool has_keys_of_compose(const toml::node& node, const docker::KeyBranch* branch) {
-  if (branch == nullptr) return false;
-  const docker::Shapes shapes = branch->key->value.shapes;
-  if (shapes == docker::kAny) return true;
-  if (const toml::array* array = node.as_array())
-    return std::ranges::all_of(*array,
-                               [&](const toml::node& each) { return has_keys_of_compose(each, branch->items()); });
-  const toml::table* table = node.as_table();
-  if (table == nullptr) return (shapes & ~(docker::kList | docker::kMap | docker::kNull)) != 0;
-  return (shapes & docker::kMap) != 0 && std::ranges::all_of(items_of(*table), [&](const Item& each) {
-           return has_keys_of_compose(*each.value, branch->entry(each.key));
+/// Rewrites the forms that only the spec has. `key` is the one that the spec uses.
+yaml::YamlValue in_form_of_compose(std::string_view key, yaml::YamlValue value) {
+  const auto has_dollar = [](const yaml::YamlField& entry) { return entry.key.find('$') != std::string::npos; };
+  if (key == "generic") return generic_resources_of(std::move(value));
+  if ((key == "env" || key == "labels") && std::ranges::any_of(value.entries, has_dollar))
+    return as_assignments(std::move(value));  // Only in a list can a name have a variable.
+  if (key == "volumes") std::ranges::for_each(value.items, complete_mount);
+  if (key != "where" || !value.is_scalar()) return value;
+  yaml::YamlValue list = yaml::new_sequence(value);
+  list.items.push_back(std::move(value));
+  return list;
+}
+
+/// Reads the table of one service in one file.
+class ServiceTable {
+ public:
+  ServiceTable(Decoder& decoder, const Path& path, text::SourceRange where)
+      : decoder_(decoder), path_(path), keys_{yaml::new_mapping({.where = where})} {}
+
+  model::ComposeKeys take_from(toml::table& table) && {
+    for (const Item& item : items_of(table)) {
+      const std::string key(item.key);
+      const std::string_view path = key == "restart" && !item.value->is_table() ? item.key : compose_path_of(key);
+      if (path.empty()) {
+        claim(key, item, {key});
+        continue;
+      }
+      add(item, docker::split_template(path, '.'), {key});
+      table.erase(key);
+    }
+    return std::move(keys_);
+  }
+
+ private:
+  /// Returns false if another key has the setting already.
+  bool claim(std::string_view key, const Item& item, const KeyPath& written) {
+    const std::string_view setting = setting_of(key);
+    const auto [first, is_new] = keys_.written.emplace(setting, written);
+    if (!is_new) {
+      decoder_.error("conflicting-keys", item.where,
+                     fmt::format("{}: {} and {} are two keys for one setting", path_.text(), dotted_path(first->second),
+                                 dotted_path(written)),
+                     "keep one of them");
+      return false;
+    }
+    const bool is_global = item.value->value_or(std::string()).starts_with("global") || item.value->value_or(false);
+    return setting != "deploy.mode" || !is_global || claim("replicas", item, written);
+  }
+
+  /// Compose has the value at `path`, and the spec at `written`.
+  void add(const Item& item, KeyPath path, const KeyPath& written) {
+    if (path.size() == 4 && path[2] == "reservations" && path[3] == "generic") path[3] = "generic_resources";
+    const toml::table* table = item.value->as_table();
+    const bool is_group = table != nullptr && text::is_listed(dotted_path(path), kGroups);
+    if ((!is_group || path.size() == 3) && !claim(dotted_path(path), item, written)) return;
+    if (!is_group) return put(item, path, written);
+    for (const Item& each : items_of(*table)) add(each, with_key(path, each.key), with_key(written, each.key));
+  }
+
+  void put(const Item& item, const KeyPath& path, const KeyPath& written) {
+    const yaml::YamlValue position{.where = item.where};
+    const docker::KeyBranch* branch = docker::compose_key_tree().entry("services")->entry("*");
+    yaml::YamlValue* value = &keys_.tree;
+    for (const std::string& key : path) {
+      if (value->find(key) == nullptr) value->entries.push_back({key, item.where, yaml::new_mapping(position)});
+      value = yaml::value_in(*value, key);
+      if (branch != nullptr) branch = branch->entry(key);
+    }
+    const std::string name = dotted_path(written);
+    const yaml::YamlValue converted = compose_value(decoder_, *item.value, branch, {&path_, name});
+    *value = in_form_of_compose(written.size() == 1 || item.key == "generic" ? item.key : "", converted);
+  }
+
+  static KeyPath with_key(KeyPath keys, std::string_view key) {
+    keys.emplace_back(key);
+    return keys;
+  }
+
+  /// The keys in these mappings are settings of their own.
+  static constexpr std::string_view kGroups =
+      " deploy deploy.placement deploy.resources deploy.resources.limits deploy.resources.reservations ";
+
+  Decoder& decoder_;
+  const Path& path_;
+  model::ComposeKeys keys_;
+};
+
+void take_services(Decoder& decoder, toml::table& services, const Path& path, ComposeSettings& settings) {
+  for (const Item& item : items_of(services)) {
+    toml::table* table = services.get_as<toml::table>(item.key);
+    if (table == nullptr) continue;
+    const Path service{&path, item.key};
+    model::ComposeKeys later = ServiceTable(decoder, service, item.where).take_from(*table);
+    model::ComposeKeys& keys = settings.services[std::string(item.key)];
+    extend_value(keys.tree, std::move(later.tree));
+    later.written.merge(keys.written);
+    keys.written = std::move(later.written);
+  }
+}
+
+/// A location may be called `networks`, and a network may be called `workers`.
+bool is_location(const toml::table& table, const docker::KeyBranch& object) {
+  const auto is_key_of_compose = [&](const Item& item) {
+    return std::ranges::count(object.below, item.key, &docker::KeyBranch::name) > 0;
+  };
+  return yields_role(table) && !std::ranges::all_of(items_of(table), [&](const Item& item) {
+           return item.value->is_table() && std::ranges::all_of(items_of(*item.value->as_table()), is_key_of_compose);
          });
 }
 
-bool has_relative_source(const model::Mount& mount) {
-  return mount.type == "bind" && !mount.source->empty() && !mount.source->starts_with('/') &&
-         (mount.source->find_first_of(".~") == 0 || mount.source->find('$') == std::string::npos);
-}
-
-/// Returns true if the field refuses the value, and Compose may have a meaning for it.
-bool is_form_of_compose(Decoder& decoder, const Field& field, const Item& item, const docker::KeyBranch& branch) {
-  if (const toml::value<std::string>* string = item.value->as_string(); string && field.name != "restart") {
-    const std::string& written = string->get();
-    if (written.find('$') == std::string::npos &&
-        (field.name != "replicas" || !std::ranges::all_of(written, text::is_digit)))
-      return false;
-  }
-  if (item.value->is_number() || item.value->is_boolean() || !has_keys_of_compose(*item.value, &branch)) return false;
-
-  const auto before = std::tuple(decoder.records, decoder.error_bytes);
-  const std::size_t errors = decoder.findings.size();
-  ServiceSpec trial;
-  decode_field(decoder, field, item, &trial, {});
-  const bool is_refused = decoder.findings.size() > errors;
-  decoder.findings.resize(errors);
-  std::tie(decoder.records, decoder.error_bytes) = before;
-  return is_refused || std::ranges::any_of(trial.service.volumes, has_relative_source);
-}
-
-struct ServiceTable {
-  struct Written {
-    KeyPath keys;
-    text::SourceRange where;
-    bool of_compose = false;
-  };
-
-  Decoder& decoder;
-  const Path& path;
-  model::ComposeKeys compose = {};
-  std::map<std::string, Written> settings = {};
-  bool has_conflict = false;
-
-  yaml::YamlValue as_yaml(const toml::node& node) const {
-    yaml::YamlValue value;
-    if (const toml::table* table = node.as_table()) {
-      value = yaml::new_mapping();
-      for (const Item& item : items_of(*table))
-        value.entries.push_back({std::string(item.key), item.where, as_yaml(*item.value)});
-    } else if (const toml::array* array = node.as_array()) {
-      value = yaml::new_sequence();
-      for (const toml::node& each : *array) value.items.push_back(as_yaml(each));
-    } else if (node.is_string()) {
-      value = yaml::new_text(node.as_string()->get());
-    } else if (node.is_integer()) {
-      value = yaml::new_integer(node.as_integer()->get());
-    } else if (node.is_floating_point()) {
-      value = yaml::new_plain(fmt::format("{}", node.as_floating_point()->get()));
-    } else if (node.is_boolean()) {
-      value = yaml::new_flag(node.as_boolean()->get());
-    } else {
-      decoder.error("wrong-type", range_of(node), path.text() + ": Compose has no dates or times", "put it in quotes");
-    }
-    value.where = range_of(node);
-    return value;
-  }
-
-  /// The resolver reports a conflict between two of the spec's own keys.
-  void claim(const std::string& setting, const Written& written) {
-    const auto [first, is_new] = settings.emplace(setting, written);
-    if (is_new || has_conflict || !(written.of_compose || first->second.of_compose)) return;
-    has_conflict = true;
-    decoder.error("conflicting-keys", written.where,
-                  fmt::format("{}: {} and {} are two keys for one setting", path.text(),
-                              fmt::join(first->second.keys, "."), fmt::join(written.keys, ".")),
-                  "keep one of them");
-  }
-
-  void claim_settings(const Item& item, const Written& written) {
-    const std::string setting = setting_of(item.key);
-    claim(setting, written);
-    const bool is_global = item.value->value_or(std::string()).starts_with("global") || item.value->value_or(false);
-    if (setting == "per_zone" || (setting == "global" && is_global)) claim("replicas", written);
-    if (!item.value->is_table() || (setting != "limit" && setting != "reserve")) return;
-    for (const Item& part : items_of(*item.value->as_table())) {
-      Written inner{written.keys, part.where, written.of_compose};
-      inner.keys.emplace_back(part.key);
-      claim(fmt::format("{}.{}", setting, part.key), inner);
-    }
-  }
-
-  /// `map` is the mapping in which Compose has the key. `keys` leads to the table that has it in the spec.
-  void add(yaml::YamlValue& map, const Item& item, KeyPath keys) {
-    keys.emplace_back(item.key);
-    if (is_group_of_keys(item.key) && item.value->is_table()) {
-      for (const Item& each : items_of(*item.value->as_table())) add(group_in(map, item.key, item.where), each, keys);
-      return;
-    }
-    claim_settings(item, {keys, item.where, true});
-    compose.written.emplace(setting_of(item.key), keys);
-    map.entries.push_back({std::string(item.key), item.where, as_yaml(*item.value)});
-  }
-
-  static yaml::YamlValue& group_in(yaml::YamlValue& map, std::string_view key, text::SourceRange where) {
-    if (yaml::YamlValue* known = yaml::value_in(map, key)) return *known;
-    map.entries.push_back({std::string(key), where, {.kind = yaml::YamlValue::Kind::mapping, .where = where}});
-    return map.entries.back().value;
-  }
-
-  void add_direct(const Item& item, const docker::KeyBranch& branch) {
-    yaml::YamlValue* map = &compose.tree;
-    for (const std::string_view group : {"deploy", "placement", "resources"})
-      if (branch.key->path.find(fmt::format(".{}.", group)) != std::string_view::npos)
-        map = &group_in(*map, group, item.where);
-    add(*map, item, {});
-  }
-};
-
 }  // namespace
 
-const std::vector<const docker::KeyBranch*>& direct_compose_keys() {
-  static const std::vector<const docker::KeyBranch*> keys = [] {
-    const docker::KeyBranch* service = docker::compose_key_tree().entry("services")->entry("*");
-    const docker::KeyBranch* deploy = service->entry("deploy");
-    std::vector<const docker::KeyBranch*> all;
-    for (const docker::KeyBranch* group : {service, deploy, deploy->entry("placement"), deploy->entry("resources")})
-      for (const docker::KeyBranch& key : group->below)
-        if (!key.name.ends_with('*') && !(group == service && key.name == "labels")) all.push_back(&key);
-    return all;
-  }();
-  return keys;
-}
+void take_compose_settings(Decoder& decoder, toml::table& stack, const Path& path, ComposeSettings& settings) {
+  if (toml::table* services = stack.get_as<toml::table>("services"))
+    take_services(decoder, *services, {&path, "services"}, settings);
 
-const docker::KeyBranch* direct_compose_key(std::string_view name) {
-  const auto found = std::ranges::find(direct_compose_keys(), name, &docker::KeyBranch::name);
-  return found == direct_compose_keys().end() ? nullptr : *found;
-}
-
-void take_compose_keys(Decoder& decoder, std::vector<Item>& items, ServiceSpec& service, const Path& path) {
-  ServiceTable table{decoder, path, {{.kind = yaml::YamlValue::Kind::mapping, .where = service.where}}};
-  const bool has_network_mode = std::ranges::count(items, "network_mode", &Item::key) > 0;  // It may remove the ports.
-  std::vector<Item> own;
-  for (const Item& item : items) {
-    const docker::KeyBranch* branch = direct_compose_key(item.key);
-    const auto field = std::ranges::find(kServiceRecord.fields, item.key, &Field::name);
-    if (branch != nullptr && (field == kServiceRecord.fields.end() || (has_network_mode && item.key == "ports") ||
-                              is_form_of_compose(decoder, *field, item, *branch))) {
-      table.add_direct(item, *branch);
-      continue;
-    }
-    table.claim_settings(item, {{std::string(item.key)}, item.where});
-    own.push_back(item);
+  yaml::YamlValue objects = yaml::new_mapping();
+  for (const Item& item : items_of(stack)) {
+    if (std::ranges::count(kObjectSections, item.key) == 0 || !item.value->is_table()) continue;
+    const docker::KeyBranch* section = docker::compose_key_tree().entry(item.key);
+    if (is_location(*item.value->as_table(), *section->entry("*"))) continue;
+    objects.entries.push_back(
+        {std::string(item.key), item.where, compose_value(decoder, *item.value, section, {&path, item.key})});
   }
-  if (own.size() < items.size()) service.compose = std::move(table.compose);
-  items = std::move(own);
+  for (const yaml::YamlField& section : objects.entries) stack.erase(section.key);
+  extend_value(settings.objects, std::move(objects));
 }
 
 }  // namespace planner::layout

@@ -1,24 +1,24 @@
 #pragma once
-// Sets aside the keys of a table [services.NAME] that are written in the language of Compose. They become a YAML tree
-// with positions in the spec, which input/compose reads like a file.
-#include <string_view>
-#include <vector>
+// Takes out of a spec what is written in the language of Compose. It becomes YAML with positions in the spec, which
+// input/compose reads like an override file.
+#include <map>
+#include <string>
 
-#include "planner/base/docker/compose_keys.hpp"
+#include "planner/base/model/service.hpp"
 #include "planner/input/layout/decode.hpp"
-#include "planner/input/layout/spec.hpp"
 
 namespace planner::layout {
 
-/// Returns the keys of Compose that may stand directly in a service: those of a service, of its `deploy`, and of
-/// `placement` and `resources` in that.
-const std::vector<const docker::KeyBranch*>& direct_compose_keys();
+inline constexpr std::string_view kObjectSections[] = {"networks", "volumes", "secrets", "configs"};
 
-/// Returns the one with this name, or null.
-const docker::KeyBranch* direct_compose_key(std::string_view name);
+/// What a spec and its bases say about one stack.
+struct ComposeSettings {
+  std::map<std::string, model::ComposeKeys, std::less<>> services;
+  yaml::YamlValue objects;  // It has the keys of kObjectSections.
+};
 
-/// Moves the keys of Compose from `items` to the service, and reports two keys for one setting. A key that both
-/// languages have stays in `items` if its value has the form that the spec declares.
-void take_compose_keys(Decoder& decoder, std::vector<Item>& items, ServiceSpec& service, const Path& path);
+/// Moves the settings out of `stack`, which is a whole file or its table [stacks.NAME], and merges them over those of
+/// the bases. The spec's own keys stay, and so do unknown ones. Reports two keys for one setting.
+void take_compose_settings(Decoder& decoder, toml::table& stack, const Path& path, ComposeSettings& settings);
 
 }  // namespace planner::layout

@@ -9,8 +9,8 @@
 #include "planner/base/text/size_limits.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/toml_text/typed_number.hpp"
-#include "planner/input/layout/compose_settings.hpp"
 #include "planner/input/layout/records.hpp"
+#include "planner/input/layout/short_names.hpp"
 
 namespace planner::layout {
 namespace {
@@ -37,25 +37,25 @@ const Field* find_field(const Record& record, std::string_view name) {
 
 /// The keys of Compose are too many to list, so only one that is near is named.
 void report_unknown_service_key(Decoder& decoder, const Item& item, const Path& path) {
-  std::vector<std::string_view> known = names_of(kServiceRecord), all = known;
+  std::vector<std::string_view> known = names_of(kServiceRecord);
+  for (const ShortName& each : kShortNames) known.push_back(each.name);
+  std::vector<std::string_view> all = known;
   for (const docker::KeyBranch* key : direct_compose_keys()) all.push_back(key->name);
-  if (const std::string_view near = text::nearest(item.key, all); !near.empty() && !find_field(kServiceRecord, near))
+  if (const std::string_view near = text::nearest(item.key, all); !near.empty() && std::ranges::count(known, near) == 0)
     known.push_back(near);
   known.emplace_back("and the keys of Compose");
   report_unknown_key(decoder, item, path.text(), known);
 }
 
 bool has_shorthand(const Field& field, const toml::node& node) {
-  return (field.extra.shorthand_integer && node.is_number()) || (field.extra.shorthand_text && node.is_string()) ||
+  return (field.extra.shorthand_integer && node.is_number()) ||
          (field.extra.shorthand_texts && node.is_array());
 }
 
-/// A record given as one integer, string or array: `workers = 10`, `ports = ["80:80"]`. The integer has the limits of
-/// the record's first field.
+/// A record given as one integer or array, such as `workers = 10`. The integer has the limits of the first field.
 void decode_shorthand(Decoder& decoder, const Field& field, const Item& item, void* object, const Path& path) {
   Field scalar = field.extra.record->fields.front();
-  if (item.value->is_string()) scalar.extra = {};
-  scalar.shape = item.value->is_string() ? Shape::text : item.value->is_array() ? Shape::texts : Shape::integer;
+  scalar.shape = item.value->is_array() ? Shape::texts : Shape::integer;
   Decoded decoded;
   if (!decode_value(decoder, scalar, item, path, decoded)) return;
   void* opened = field.open(object, item.key, item.where);
@@ -66,7 +66,6 @@ void decode_shorthand(Decoder& decoder, const Field& field, const Item& item, vo
 std::string expected(const Field& field) {
   std::vector<std::string_view> forms;
   if (field.extra.shorthand_integer) forms.push_back("a whole number");
-  if (field.extra.shorthand_text) forms.push_back("a string");
   if (field.extra.shorthand_texts) forms.push_back("an array of strings");
   if (field.shape == Shape::records)
     return forms.empty() ? "an array of tables" : fmt::format("an array, each {} or a table", fmt::join(forms, " or "));
@@ -232,9 +231,7 @@ void report_unquoted(Decoder& decoder, const Item& item, const Path& path) {
 void decode_record(Decoder& decoder, const Record& record, const toml::table& table, void* object, const Path& path,
                    text::SourceRange where) {
   std::vector<std::string_view> seen;
-  std::vector<Item> items = items_of(table);
-  if (&record == &kServiceRecord) take_compose_keys(decoder, items, *static_cast<ServiceSpec*>(object), path);
-  for (const Item& item : items) {
+  for (const Item& item : items_of(table)) {
     const Field* field = find_field(record, item.key);
     if (!field) {
       // The table may only hold numbers: the user forgot the quotes around an id with a dot.

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "planner/base/docker/passwords.hpp"
 #include "planner/base/text/nearest.hpp"
 #include "planner/base/toml_text/typed_number.hpp"
 #include "planner/input/layout/decode.hpp"
@@ -156,25 +155,7 @@ bool read_quantity(const Reader& reader, const toml::node& node, bool duration, 
   return reader.in_range(value) || reader.out_of_range(range_of(node), fmt::format("\"{}\"", text->get()));
 }
 
-/// "K=V" strings, as in the environment of compose files.
-bool read_assignments(const Reader& reader, const toml::node& node, TextMap& to) {
-  Texts lines;
-  if (!read_texts(reader, node, false, lines)) return false;
-  for (const Located<std::string>& line : lines) {
-    const std::size_t equals = line.value.find('=');
-    if (equals == 0 || equals == std::string::npos) {
-      reader.decoder.error(
-          "invalid-value", line.where,
-          fmt::format("{}: \"{}\" is not NAME=VALUE", reader.name(), docker::masked_value("", line.value)));
-      return false;
-    }
-    to.push_back({{line.value.substr(0, equals), line.where}, {line.value.substr(equals + 1), line.where}});
-  }
-  return true;
-}
-
 bool read_text_map(const Reader& reader, const toml::node& node, TextMap& to) {
-  if (reader.field.shape == Shape::text_map_or_texts && node.is_array()) return read_assignments(reader, node, to);
   const toml::table* table = node.as_table();
   if (!table) return reader.wrong_type(node, "a table of strings");
   bool good = true;
@@ -275,8 +256,7 @@ bool decode_value(Decoder& decoder, const Field& field, const Item& item, const 
     case Shape::text_or_texts: return read_texts(reader, node, true, decoded.texts);
     case Shape::number_or_numbers: return read_one_or_many(reader, node, decoded.numbers, read_number);
     case Shape::integer_or_integers: return read_one_or_many(reader, node, decoded.integers, read_integer);
-    case Shape::text_map:
-    case Shape::text_map_or_texts: return read_text_map(reader, node, decoded.text_map);
+    case Shape::text_map: return read_text_map(reader, node, decoded.text_map);
     case Shape::integer_map: return read_integer_map(reader, node, decoded.integer_map);
     case Shape::text_list_map: return read_text_list_map(reader, node, decoded.text_list_map, false);
     case Shape::number_table: return read_number_table(reader, node, decoded.number_table);

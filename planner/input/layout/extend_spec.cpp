@@ -13,28 +13,6 @@ namespace {
 
 constexpr std::size_t kMostBases = 8;
 
-/// A service has one of three scales, so a later one replaces that of the base.
-void drop_replaced_scale(toml::table& base, const toml::table& later) {
-  const bool has_replicas = later.contains("replicas");
-  if (!has_replicas && !later.contains("per_zone") && !later["global"].value_or(false)) return;
-  for (const std::string_view key : {"replicas", "per_zone", "global"}) base.erase(key);
-  if (!has_replicas) base.erase("strict_zone");
-}
-
-/// Moves the entries of `later` into `base`. A copy would lose their positions.
-void merge_tables(toml::table& base, toml::table& later, std::string_view key = "") {
-  for (auto&& entry : later) {
-    toml::table* known = base.get_as<toml::table>(entry.first.str());
-    if (known != nullptr && entry.second.is_table()) {
-      if (key == "services") drop_replaced_scale(*known, *entry.second.as_table());
-      merge_tables(*known, *entry.second.as_table(), entry.first.str());
-      continue;
-    }
-    base.erase(entry.first.str());
-    entry.second.visit([&](auto& value) { base.insert(entry.first, std::move(value)); });
-  }
-}
-
 /// `chain` has the specs that were read so far, and `next` is the base of the last one.
 model::FileReading read_base(const std::vector<std::string>& chain, const std::string& next,
                              const model::FileLookup& read) {
@@ -56,7 +34,7 @@ model::FileReading read_base(const std::vector<std::string>& chain, const std::s
 
 }  // namespace
 
-Bases extend_spec(toml_text::TomlReading& spec, std::string_view file, const model::FileLookup& read) {
+Bases read_bases(toml_text::TomlReading& spec, std::string_view file, const model::FileLookup& read) {
   Bases bases;
   std::vector<std::string> chain{text::path_from("", file)};
   std::vector<toml::table> tables;
@@ -88,9 +66,21 @@ Bases extend_spec(toml_text::TomlReading& spec, std::string_view file, const mod
     tables.push_back(std::move(base.table));
   }
 
-  spec.table = std::move(tables.back());
-  for (tables.pop_back(); !tables.empty(); tables.pop_back()) merge_tables(spec.table, tables.back());
+  spec.table = std::move(tables.front());
+  std::move(tables.rbegin(), tables.rend() - 1, std::back_inserter(bases.tables));
   return bases;
+}
+
+void merge_tables(toml::table& base, toml::table& later) {
+  for (auto&& entry : later) {
+    toml::table* known = base.get_as<toml::table>(entry.first.str());
+    if (known != nullptr && entry.second.is_table()) {
+      merge_tables(*known, *entry.second.as_table());
+      continue;
+    }
+    base.erase(entry.first.str());
+    entry.second.visit([&](auto& value) { base.insert(entry.first, std::move(value)); });
+  }
 }
 
 }  // namespace planner::layout

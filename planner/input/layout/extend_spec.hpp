@@ -14,10 +14,14 @@ namespace planner::layout {
 struct Bases {
   std::vector<std::string> paths;  // The nearest base is first. The paths begin in the folder of the given spec.
   std::vector<text::Allowance> allowances;
+  std::vector<toml::table> tables;  // The farthest base is first.
 };
 
-/// Merges the bases into `spec`, which was read from `file`. If one cannot be read, `spec` gets the errors and is no
-/// longer complete.
-Bases extend_spec(toml_text::TomlReading& spec, std::string_view file, const model::FileLookup& read);
+/// Reads the bases of `spec`, which was read from `file`. If one cannot be read, `spec` gets the errors and is no longer
+/// complete.
+Bases read_bases(toml_text::TomlReading& spec, std::string_view file, const model::FileLookup& read);
+
+/// Moves the entries of `later` into `base`. A copy would lose their positions.
+void merge_tables(toml::table& base, toml::table& later);
 
 }  // namespace planner::layout

@@ -7,7 +7,6 @@
 #include <string_view>
 #include <type_traits>
 
-#include "planner/base/model/service.hpp"
 #include "planner/input/layout/located.hpp"
 
 namespace planner::layout {
@@ -27,7 +26,6 @@ enum class Shape {
   number_or_numbers,
   integer_or_integers,
   text_map,           // table of strings; also accepts integers and booleans
-  text_map_or_texts,  // the same, or an array of "K=V"
   integer_map,        // table of integers
   number_table,       // table of tables of numbers
   record,             // table with the fields of `record`
@@ -70,7 +68,6 @@ struct Extra {
   const Grammar* grammar = nullptr;  // of the string, or of each string in a list
   const Record* record = nullptr;
   bool shorthand_integer = false;  // a record may be given as one integer …
-  bool shorthand_text = false;     // … or as one string
   bool shorthand_texts = false;    // … or as an array of strings
   bool required = false;
 };
@@ -105,37 +102,16 @@ namespace field_detail {
 template <class C, class T>
 C class_of(T C::*);
 
-/// The member of `object`, or with `Inner` a member of that member.
-template <auto Member, auto... Inner>
+template <auto Member>
 auto& member_in(void* object) {
-  return ((static_cast<decltype(class_of(Member))*>(object)->*Member).*....*Inner);
+  return static_cast<decltype(class_of(Member))*>(object)->*Member;
 }
 
 inline void assign(Text& to, Decoded&& v) { to = {std::move(v.text), v.where}; }
 inline void assign(Integer& to, Decoded&& v) { to = {v.integer, v.where}; }
 inline void assign(Number& to, Decoded&& v) { to = {v.number, v.where}; }
 inline void assign(Flag& to, Decoded&& v) { to = {v.boolean, v.where}; }
-inline void assign(model::Text& to, Decoded&& v) { to = {std::move(v.text), v.where}; }
-inline void assign(model::Count& to, Decoded&& v) { to = {v.integer, v.where}; }
-inline void assign(model::Value<int>& to, Decoded&& v) { to = {static_cast<int>(v.integer), v.where}; }
-inline void assign(model::Value<double>& to, Decoded&& v) { to = {v.number, v.where}; }
-inline void assign(model::Value<bool>& to, Decoded&& v) { to = {v.boolean, v.where}; }
 inline void assign(Texts& to, Decoded&& v) { to = std::move(v.texts); }
-inline void assign(std::vector<std::string>& to, Decoded&& v) { to = values_of(v.texts); }
-inline void assign(std::vector<model::Text>& to, Decoded&& v) {
-  for (Located<std::string>& item : v.texts) to.emplace_back(std::move(item.value), item.where);
-}
-inline void assign(std::vector<model::Attachment>& to, Decoded&& v) {
-  for (Located<std::string>& item : v.texts) to.push_back({{std::move(item.value), item.where}});
-}
-inline void assign(std::vector<model::Pair>& to, Decoded&& v) {
-  for (auto& [key, value] : v.text_map)
-    to.push_back({{std::move(key.value), key.where}, {std::move(value.value), value.where}});
-}
-inline void assign(std::vector<model::GenericResource>& to, Decoded&& v) {
-  for (auto& [key, value] : v.integer_map)
-    to.push_back({{std::move(key.value), key.where}, {value.value, value.where}});
-}
 inline void assign(Numbers& to, Decoded&& v) { to = std::move(v.numbers); }
 inline void assign(Integers& to, Decoded&& v) { to = std::move(v.integers); }
 inline void assign(std::optional<TextList>& to, Decoded&& v) { to = {std::move(v.texts), v.where}; }
@@ -167,17 +143,17 @@ void* open(std::deque<R>& to, std::string_view key, text::SourceRange where) {
 }  // namespace field_detail
 
 /// Declares the field of a member: `field<&ClusterSpec::name>("name", Shape::text, "…")`.
-template <auto Member, auto... Inner>
+template <auto Member>
 constexpr Field field(std::string_view name, Shape shape, std::string_view doc, Extra extra = {}) {
-  using T = decltype(field_detail::member_in<Member, Inner...>(nullptr));
+  using T = decltype(field_detail::member_in<Member>(nullptr));
   Field result{name, shape, doc, extra, nullptr, nullptr};
   if constexpr (requires(T to, Decoded v) { field_detail::assign(to, std::move(v)); }) {
     result.store = [](void* object, Decoded&& value) {
-      field_detail::assign(field_detail::member_in<Member, Inner...>(object), std::move(value));
+      field_detail::assign(field_detail::member_in<Member>(object), std::move(value));
     };
   } else {
     result.open = [](void* object, std::string_view key, text::SourceRange where) {
-      return field_detail::open(field_detail::member_in<Member, Inner...>(object), key, where);
+      return field_detail::open(field_detail::member_in<Member>(object), key, where);
     };
   }
   return result;

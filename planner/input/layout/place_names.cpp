@@ -19,11 +19,6 @@ bool is_name(std::string_view text, std::size_t longest, std::string_view also, 
                      [&](char c) { return is_alnum(c) || also.find(c) != std::string_view::npos; });
 }
 
-/// Rejects a sign: Docker accepts it, but it has no meaning in a spec.
-bool is_service_duration(std::string_view text) {
-  return !text.empty() && text[0] != '-' && text[0] != '+' && docker::parse_docker_duration(text);
-}
-
 bool is_host_pattern(std::string_view text) {
   constexpr std::string_view kKnown[] = {"cluster", "group", "region", "zone", "rack", "role", "index"};
   std::string bare;
@@ -127,12 +122,8 @@ const Grammar kPublicKey{looks_like_public_key, "the line of a public key file, 
                          "^\\s*(ssh|ecdsa|sk)-\\S*[ \\t]+AAAA[^\\r\\n]*\\s*$"};
 const Grammar kServiceName{docker::is_service_name, "1 to 63 of A-Z a-z 0-9 _ -, the first and last a letter or digit",
                            "^[A-Za-z0-9]([A-Za-z0-9_-]*[A-Za-z0-9])?$"};
-const Grammar kGoDuration{is_service_duration, "a duration as Docker takes it, such as \"10s\" or \"1m30s\"",
-                          "^([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+$"};
 const Grammar kArchitecture{[](std::string_view text) { return is_name(text, 32, "_-", ""); },
                             "an architecture such as amd64 or arm64", "^[A-Za-z0-9][A-Za-z0-9_-]{0,31}$"};
-const Grammar kObjectName{docker::is_object_name, "1 to 64 of A-Z a-z 0-9 - _ ., the first and last a letter or digit",
-                          "^[A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?$"};
 const Grammar kZoneName{is_domain, "a DNS name such as \"cdn.example\"",
                         "^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?([.][A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$"};
 /// "@" is the zone itself; "*" as the first part matches any.

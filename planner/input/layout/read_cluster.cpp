@@ -74,7 +74,7 @@ Reading read_cluster(std::string_view text, std::string_view file, const model::
   name_bases(reading.bases, decoder.findings);
   resolver.cluster.bases = std::move(reading.bases);
   sort_by_position(decoder.findings);
-  if (!decoder.findings.empty()) return {std::nullopt, std::move(decoder.findings)};
+  if (!decoder.findings.empty()) return {std::nullopt, std::move(decoder.findings), {}, std::move(resolver.cluster)};
   return {std::move(resolver.cluster), {}, std::move(reading.spec.quorums)};
 }
 

@@ -14,6 +14,8 @@ struct Reading {
   std::optional<model::Cluster> cluster;  // nullopt if there is any finding
   std::vector<text::Finding> findings;    // errors in the spec, in order of position
   std::vector<QuorumSpec> quorums = {};   // as written, for check_quorums once the services are known
+  /// After errors, this has what could be resolved. It serves only to find the errors in the services too.
+  std::optional<model::Cluster> unfinished = {};
 };
 
 /// `read` reads the specs that it extends.

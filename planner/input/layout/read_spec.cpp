@@ -4,12 +4,14 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 
 #include "planner/base/text/index.hpp"
 #include "planner/base/text/nearest.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/size_limits.hpp"
 #include "planner/base/toml_text/read_toml.hpp"
+#include "planner/input/layout/compose_settings.hpp"
 #include "planner/input/layout/decode_places.hpp"
 #include "planner/input/layout/extend_spec.hpp"
 #include "planner/input/layout/records.hpp"
@@ -119,12 +121,52 @@ void decode_spec(Decoder& decoder, const toml::table& table, Spec& spec) {
   check_case(decoder, spec.places, {});
 }
 
+/// Holds the settings of Compose while the rest of a spec is merged with its bases and decoded.
+struct SettingsOfStacks {
+  ComposeSettings own;
+  std::map<std::string, ComposeSettings, std::less<>> listed;
+
+  void take_from(Decoder& decoder, toml::table& file) {
+    take_compose_settings(decoder, file, {}, own);
+    toml::table* stacks = file.get_as<toml::table>("stacks");
+    if (stacks == nullptr || is_place_with_name_of_key({"stacks", {}, stacks})) return;
+    const Path path{nullptr, "stacks"};
+    for (auto&& [name, stack] : *stacks)
+      if (stack.is_table())
+        take_compose_settings(decoder, *stack.as_table(), {&path, name.str()}, listed[std::string(name.str())]);
+  }
+
+  void give_to(Spec& spec) {
+    const auto give = [](ComposeSettings& settings, auto& stack) {
+      for (ServiceSpec& service : stack.services) service.compose = std::move(settings.services[service.key]);
+      stack.objects = std::move(settings.objects);
+    };
+    give(own, spec);
+    for (NamedStackSpec& stack : spec.stacks) give(listed[stack.key], stack);
+  }
+};
+
+/// `files` has the bases, and then the spec itself.
+void decode_files(Decoder& decoder, std::vector<toml::table>& files, Spec& spec) {
+  SettingsOfStacks settings;
+  toml::table& whole = files.front();
+  for (toml::table& file : files) {
+    check_sizes(decoder, file);
+    settings.take_from(decoder, file);
+    if (&file != &whole) merge_tables(whole, file);
+  }
+  if (files.size() > 1) check_sizes(decoder, whole);
+  decode_spec(decoder, whole, spec);
+  settings.give_to(spec);
+}
+
 }  // namespace
 
 SpecReading read_spec(std::string_view text, std::string_view file, const model::FileLookup& read) {
   SpecReading reading;
   toml_text::TomlReading toml = toml_text::read_toml(text, file);
-  Bases bases = extend_spec(toml, file, read);
+  Bases bases = read_bases(toml, file, read);
+  bases.tables.push_back(std::move(toml.table));
   reading.complete = toml.complete;
   reading.allowances = text::read_allowances(toml.comments);
   std::ranges::move(bases.allowances, std::back_inserter(reading.allowances));
@@ -132,8 +174,7 @@ SpecReading read_spec(std::string_view text, std::string_view file, const model:
   reading.spec.bases = std::move(bases.paths);
   Decoder decoder{std::string(file), std::move(toml.findings), toml.complete, {}};
   try {
-    check_sizes(decoder, toml.table);
-    decode_spec(decoder, toml.table, reading.spec);
+    decode_files(decoder, bases.tables, reading.spec);
   } catch (const TooLarge&) {
     reading.complete = false;
   }

@@ -239,7 +239,9 @@ const Field kNamedStackFields[] = {
                                      {.fallback = "false"}),
 };
 const Record kNamedStackRecord{
-    "stacks", "One of several stacks, under its name in Docker.",
+    "stacks",
+    "One of several stacks, under its name in Docker. Without `files`, it also takes the tables `networks`, "
+    "`volumes`, `secrets` and `configs` of Compose.",
     R"([stacks.shop]
 compose = "compose.yaml"
 
@@ -575,7 +577,9 @@ const Record kFailureRecord{
 availability = { mtbf = "2y", mttr = "4h" })",
     kFailureFields, nullptr, nullptr, true};
 const Record kSpecRecord{
-    "spec", "The sections of a spec. Any other top-level table is a zone, region or group.",
+    "spec",
+    "The sections of a spec. `[networks]`, `[volumes]`, `[secrets]` and `[configs]` mean the same as in a Compose "
+    "file. Any other top-level table is a zone, region or group.",
     R"(extends = "base.toml"
 
 [domains]

@@ -40,10 +40,11 @@ model::StackSource& add_stack(Resolver& resolver, model::StackSource stack, cons
   const std::optional<StackSpec>& common = resolver.spec.stack;
   if (common && common->env_file) add_env_files(resolver, *common->env_file, stack);
   if (own_env_files) add_env_files(resolver, *own_env_files, stack);
-  if (!common || !common->variables) stack.undecided_dollars = find_undecided_dollars(services);
+  if (!common || !common->variables) stack.undecided_dollars = find_undecided_dollars(services, stack.objects);
   if (common) stack.on = cluster.stacks.empty() ? resolve_roles(resolver, common->on, "stack") : cluster.stacks[0].on;
   stack.bases = resolver.spec.bases;
   stack.variables_at_deploy = resolver.spec.stack && resolver.spec.stack->has_variables_at_deploy();
+  if (!stack.variables_at_deploy) make_dollars_text(stack.objects);
   return cluster.stacks.emplace_back(std::move(stack));
 }
 
@@ -70,6 +71,11 @@ void check_sources(Decoder& decoder, const NamedStackSpec& spec) {
         "conflicting-keys", spec.services.front().where,
         fmt::format("stacks.{} is deployed as its files are written, so the spec cannot change its services", spec.key),
         "make the change in a stack file, or write compose in place of files");
+  else if (!spec.files.empty() && !spec.objects.entries.empty())
+    decoder.error("conflicting-keys", spec.objects.entries.front().where,
+                  fmt::format("stacks.{} is deployed as its files are written, so the spec cannot change its {}",
+                              spec.key, spec.objects.entries.front().key),
+                  "make the change in a stack file, or write compose in place of files");
   else if (spec.files.empty() && spec.compose.empty() && spec.services.empty() && !decoder.damaged.contains(spec.where))
     decoder.error("missing-key", spec.where, fmt::format("stacks.{} has no files and no services", spec.key),
                   fmt::format("add a line such as files = \"{}/stack.yml\"", spec.key));
@@ -82,7 +88,8 @@ void add_named_stack(Resolver& resolver, const NamedStackSpec& spec) {
                                          .where = spec.where,
                                          .as_written = !spec.files.empty(),
                                          .optional = spec.optional && spec.optional->value,
-                                         .after = values_of(spec.after)},
+                                         .after = values_of(spec.after),
+ .objects = spec.objects},
                                         spec.files.empty() ? spec.compose : spec.files, spec.env_file, spec.services);
   if (resolver.spec.stack && !spec.compose.empty()) add_as_configs(resolver, resolver.spec.stack->as_configs, stack);
   add_as_configs(resolver, spec.as_configs, stack);
@@ -134,7 +141,7 @@ void resolve_stacks(Resolver& resolver) {
   const Texts as_configs = own.compose.empty() && std::ranges::any_of(spec.stacks, converts) ? Texts() : own.as_configs;
   if (spec.stacks.empty() || !spec.services.empty() || !own.compose.empty() || !as_configs.empty()) {
     add_stack(resolver,
-              {.name = cluster.name, .where = cluster.where, .of_cluster = true, .after = values_of(own.after)},
+              {.name = cluster.name, .where = cluster.where, .of_cluster = true, .after = values_of(own.after), .objects = spec.objects},
               own.compose, {}, spec.services);
     add_as_configs(resolver, as_configs, cluster.stacks.back());
     cluster.services = resolve_services(resolver, spec.services, cluster.stacks.back());
@@ -142,6 +149,12 @@ void resolve_stacks(Resolver& resolver) {
     resolver.decoder.error("conflicting-keys", own.after.front().where,
                            "stack.after orders the stack of [services] and [stack] compose, and the spec has neither",
                            "move after to the table [stacks.NAME] of the stack that must wait");
+  } else if (!spec.objects.entries.empty()) {
+    const yaml::YamlField& section = spec.objects.entries.front();
+    resolver.decoder.error(
+        "conflicting-keys", section.where,
+        fmt::format("[{}] belongs to the stack of [services] and [stack] compose, and the spec has neither", section.key),
+        fmt::format("write [stacks.NAME.{}] for the stack that uses it", section.key));
   }
   if (spec.stacks.empty()) return check_stack_order(resolver);
 

@@ -98,13 +98,12 @@ struct LinkSpec {
 struct ServiceSpec {
   std::string key;
   text::SourceRange where;
-  model::Service service;
-  Texts on;
+  Texts on, arch;
   Integer per_zone;
   Flag global, strict_zone, edge, optional;
   std::optional<TextList> spread, uses;
   Text data;
-  std::optional<model::ComposeKeys> compose;
+  model::ComposeKeys compose;
 };
 
 struct StackSpec {
@@ -123,6 +122,7 @@ struct NamedStackSpec {
   std::optional<TextList> env_file;
   Flag optional;
   std::deque<ServiceSpec> services;
+  yaml::YamlValue objects;  // as in model::StackSource
 };
 
 struct NetworkSpec {
@@ -214,6 +214,7 @@ struct Spec {
   std::optional<AvailabilitySpec> availability;
   std::deque<LinkSpec> links;  // these two are many and large: a vector would move them as it grows
   std::deque<ServiceSpec> services;
+  yaml::YamlValue objects;  // as in model::StackSource
   std::optional<StackSpec> stack;
   std::deque<NamedStackSpec> stacks;
   std::optional<NetworkSpec> network;

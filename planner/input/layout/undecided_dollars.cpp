@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "planner/base/docker/template.hpp"
 #include "planner/base/docker/variables.hpp"
 
 namespace planner::layout {
@@ -23,24 +24,6 @@ struct DollarSearch {
     if (depends_on_variables_key(text)) paths.insert(path);
   }
 
-  void look_at_all(const std::string& path, const std::vector<model::Text>& texts) {
-    for (const model::Text& text : texts) look_at(path, *text);
-  }
-
-  /// Only the own keys with free text can have one, because the spec refuses a dollar sign in the others.
-  void look_at_own_keys(const model::Service& service) {
-    look_at("image", *service.image);
-    look_at_all("command", service.command);
-    look_at_all("entrypoint", service.entrypoint);
-    look_at_all("deploy.placement.constraints", service.constraints);
-    if (service.healthcheck) look_at_all("healthcheck", service.healthcheck->test);
-    for (const model::Pair& each : service.env) look_at_all("environment." + *each.name, {each.name, each.value});
-    for (const model::Pair& each : service.labels) look_at_all("deploy.labels", {each.name, each.value});
-    for (const model::Mount& each : service.volumes) look_at_all("volumes", {each.source, each.target});
-    for (const model::FileGrant& each : service.secrets) look_at_all("secrets", {each.target, each.uid, each.gid});
-    for (const model::FileGrant& each : service.configs) look_at_all("configs", {each.target, each.uid, each.gid});
-  }
-
   void look_below(const std::string& path, const yaml::YamlValue& value) {
     look_at(path, value.text);
     for (const yaml::YamlValue& item : value.items)
@@ -53,16 +36,23 @@ struct DollarSearch {
 
 }  // namespace
 
-std::vector<model::UndecidedDollars> find_undecided_dollars(const std::deque<ServiceSpec>& tables) {
+std::vector<model::UndecidedDollars> find_undecided_dollars(const std::deque<ServiceSpec>& tables,
+                                                            const yaml::YamlValue& objects) {
   std::vector<model::UndecidedDollars> found;
-  for (const ServiceSpec& spec : tables) {
+  const auto look_at = [&](const std::string& service, text::SourceRange where, const yaml::YamlValue& tree) {
     DollarSearch search;
-    search.look_at_own_keys(spec.service);
-    if (spec.compose)
-      for (const yaml::YamlField& entry : spec.compose->tree.entries) search.look_below(entry.key, entry.value);
-    if (!search.paths.empty()) found.push_back({spec.key, spec.where, {search.paths.begin(), search.paths.end()}});
-  }
+    for (const yaml::YamlField& entry : tree.entries) search.look_below(entry.key, entry.value);
+    if (!search.paths.empty()) found.push_back({service, where, {search.paths.begin(), search.paths.end()}});
+  };
+  for (const ServiceSpec& spec : tables) look_at(spec.key, spec.where, spec.compose.tree);
+  if (!objects.entries.empty()) look_at("", objects.entries.front().where, objects);
   return found;
+}
+
+void make_dollars_text(yaml::YamlValue& value) {
+  value.text = docker::escape_dollars(value.text);
+  for (yaml::YamlValue& item : value.items) make_dollars_text(item);
+  for (yaml::YamlField& entry : value.entries) make_dollars_text(entry.value);
 }
 
 }  // namespace planner::layout

@@ -9,12 +9,6 @@
 namespace planner::stackfile {
 namespace {
 
-std::string compose_restart_of(const std::optional<model::RestartPolicy>& given) {
-  if (given && given->condition == "none") return "no";
-  if (!given || given->condition != "on-failure") return "unless-stopped";
-  return given->max_attempts ? fmt::format("on-failure:{}", *given->max_attempts) : "on-failure";
-}
-
 void add_limits(yaml::YamlValue& map, const model::Service& service) {
   if (service.limit) {
     add_cpus(map, "cpus", service.limit->cpus);
@@ -48,6 +42,12 @@ void add_files(yaml::YamlValue& map, std::string_view key, const std::vector<mod
 }
 
 }  // namespace
+
+std::string compose_restart_of(const std::optional<model::RestartPolicy>& given) {
+  if (given && given->condition == "none") return "no";
+  if (!given || given->condition != "on-failure") return "unless-stopped";
+  return given->max_attempts ? fmt::format("on-failure:{}", *given->max_attempts) : "on-failure";
+}
 
 yaml::YamlValue container_tree(const model::Service& service) {
   yaml::YamlValue map = yaml::new_mapping();

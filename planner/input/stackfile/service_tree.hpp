@@ -45,6 +45,9 @@ void add_grants(yaml::YamlValue& map, std::string_view key, const std::vector<mo
 
 void add_networks(yaml::YamlValue& map, const model::Service& service);
 
+/// Returns the value of Compose's `restart` that is closest to a policy of Swarm.
+std::string compose_restart_of(const std::optional<model::RestartPolicy>& given);
+
 /// The whole service as Docker Compose reads it on one host.
 yaml::YamlValue container_tree(const model::Service& service);
 

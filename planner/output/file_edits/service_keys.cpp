@@ -51,7 +51,7 @@ class ServiceKeys {
   void spread_over(const std::string& label) {
     yaml::YamlValue preferences = yaml::new_sequence();
     yaml::add(preferences.items.emplace_back(yaml::new_mapping()), "spread", yaml::new_text("node.labels." + label));
-    const bool has_preferences = service_.compose_keys && service_.compose_keys->written.contains("spread");
+    const bool has_preferences = input_.keys_in_spec(service_, {"spread"}).back() == "preferences";
     const int file = has_preferences ? 0 : origin_.file;
     set(file, {"spread"},
         has_preferences ? fmt::format(R"([{{ spread = "node.labels.{}" }}])", label) : toml_list({label}),

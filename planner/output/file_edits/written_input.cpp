@@ -5,6 +5,7 @@
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/base/yaml/yaml_tree.hpp"
+#include "planner/input/layout/short_names.hpp"
 #include "planner/input/stackfile/mere_pin.hpp"
 #include "planner/output/file_edits/mount_index.hpp"
 
@@ -33,8 +34,9 @@ std::vector<std::string> WrittenInput::keys_in_spec(const model::Service& servic
       stack != nullptr && stack->is_listed() && !stack->of_cluster)
     path.insert(path.begin(), {"stacks", stack->name});
   // A second key for a setting is an error, so an edit goes to the key of Compose that the spec has for it.
-  const bool has_other = !keys.empty() && service.compose_keys && service.compose_keys->written.contains(keys.front());
-  if (has_other) std::ranges::copy(service.compose_keys->written.at(keys.front()), std::back_inserter(path));
+  const std::string setting(keys.empty() ? "" : layout::setting_of(keys.front()));
+  const bool has_other = service.compose_keys && service.compose_keys->written.contains(setting);
+  if (has_other) std::ranges::copy(service.compose_keys->written.at(setting), std::back_inserter(path));
   path.insert(path.end(), keys.begin() + (has_other ? 1 : 0), keys.end());
   return path;
 }

@@ -8,6 +8,7 @@
 
 #include "planner/input/layout/place_names.hpp"
 #include "planner/input/layout/records.hpp"
+#include "planner/input/layout/short_names.hpp"
 #include "planner/output/reference/reference_texts.hpp"
 
 namespace planner::reference {
@@ -46,7 +47,6 @@ std::string type_of(const layout::Field& field) {
   std::string text = extra.choices.empty() ? "string" : fmt::format("one of `{}`", fmt::join(extra.choices, "` `"));
   std::string record = extra.record ? link(*extra.record) : "";
   if (extra.shorthand_integer) record = "integer or " + record;
-  if (extra.shorthand_text) record = "string or " + record;
   if (extra.shorthand_texts) record = "array of strings, or " + record;
   switch (field.shape) {
     case layout::Shape::text: return text;
@@ -60,7 +60,6 @@ std::string type_of(const layout::Field& field) {
     case layout::Shape::number_or_numbers: return "number, or an array of numbers" + range_of(extra);
     case layout::Shape::integer_or_integers: return "integer, or an array of integers" + range_of(extra);
     case layout::Shape::text_map: return "table of strings";
-    case layout::Shape::text_map_or_texts: return "table of strings, or an array of `\"NAME=VALUE\"`";
     case layout::Shape::integer_map: return "table of integers" + range_of(extra);
     case layout::Shape::number_table: return "table of tables of numbers";
     case layout::Shape::record: return record;
@@ -82,6 +81,12 @@ void row(std::string& page, const layout::Field& field) {
   page += fmt::format("| `{}` | {} | {} | {} |\n", field.name, escape(type_of(field)), escape(fallback), escape(doc));
 }
 
+void add_short_names(std::string& page) {
+  page += "\nThese short names stand for keys of Compose:\n\n| key | in Compose | remark |\n|---|---|---|\n";
+  for (const layout::ShortName& each : layout::kShortNames)
+    page += fmt::format("| `{}` | `{}` | {} |\n", each.name, each.path, each.remark);
+}
+
 void section(std::string& page, const layout::Record& record, std::set<const layout::Record*>& seen) {
   if (!seen.insert(&record).second) return;
   page += fmt::format("\n## {}\n\n{}\n\n```toml\n{}\n```\n\n| key | value | default | meaning |\n|---|---|---|---|\n",
@@ -92,6 +97,7 @@ void section(std::string& page, const layout::Record& record, std::set<const lay
     std::stable_partition(fields.begin(), fields.end(),
                           [](const layout::Field& field) { return layout::is_role_key(field.name); });
   for (const layout::Field& field : fields) row(page, field);
+  if (&record == &layout::kServiceRecord) add_short_names(page);
   for (const layout::Field& field : fields)
     if (field.extra.record) section(page, *field.extra.record, seen);
 }

@@ -1,11 +1,14 @@
 // Prints the JSON Schema from the declaration of the spec's fields. Every record becomes a definition; a field's shape,
 // range, choices and grammar become its keywords.
+#include <fmt/format.h>
+
 #include <nlohmann/json.hpp>
 #include <set>
 
 #include "planner/input/layout/compose_settings.hpp"
 #include "planner/input/layout/place_names.hpp"
 #include "planner/input/layout/records.hpp"
+#include "planner/input/layout/short_names.hpp"
 #include "planner/output/languages/json_text.hpp"
 #include "planner/output/reference/reference_texts.hpp"
 #include "planner/output/reference/schema_typos.hpp"
@@ -57,7 +60,6 @@ Json one(const layout::Field& field) {
     layout::Field first = field.extra.record->fields.front();
     forms.push_back(number(first, "integer"));
   }
-  if (field.extra.shorthand_text) forms.push_back({{"type", "string"}});
   if (field.extra.shorthand_texts) forms.push_back({{"type", "array"}, {"items", {{"type", "string"}}}});
   return any_of(forms);
 }
@@ -78,8 +80,6 @@ Json shape_of(const layout::Field& field) {
     case layout::Shape::integer_or_integers:
       return any_of({number(field, "integer"), list_of(number(field, "integer"))});
     case layout::Shape::text_map: return map_of({{"type", plain}});
-    case layout::Shape::text_map_or_texts:
-      return any_of({map_of({{"type", plain}}), list_of({{"type", "string"}, {"pattern", "^[^=]+="}})});
     case layout::Shape::integer_map: return map_of(number(field, "integer"));
     case layout::Shape::number_table: return map_of(map_of(number(field, "number")));
     case layout::Shape::record: return one(field);
@@ -148,22 +148,32 @@ Json compose_form(const docker::KeyBranch& branch) {
     else if (!below.name.ends_with('*'))
       json["properties"][std::string(below.name)] = compose_form(below);
   }
+  if (json.contains("additionalProperties") && json["additionalProperties"].contains("type") &&
+      json["additionalProperties"]["type"].back() != "object")
+    json["additionalProperties"]["type"].push_back("object");  // TOML reads a name with dots as a table.
   if (json.contains("properties")) json.emplace("additionalProperties", false);
   return json;
 }
 
 void add_compose_keys(Json& service) {
-  for (const docker::KeyBranch* key : layout::direct_compose_keys()) {
-    Json& known = service["properties"][std::string(key->name)];
-    Json form = compose_form(*key);
-    if (known.is_null()) {
-      known = std::move(form);
-      known["description"] = "As " + std::string(key->key->path) + " in a Compose file.";
-      continue;
-    }
-    // A number, true or false is never passed on for a key that the spec has too.
-    if (form.empty() || form["type"].back() == "boolean") form = Json{{"type", "string"}};
-    known = Json{{"description", known["description"]}, {"anyOf", Json::array({known, std::move(form)})}};
+  Json& keys = service["properties"];
+  const auto add = [&](std::string_view name, const docker::KeyBranch& branch) {
+    Json form = compose_form(branch);
+    Json& known = keys[std::string(name)];
+    known = known.is_null() || known["type"] == form["type"] ? std::move(form) : Json{{"anyOf", Json::array({known, form})}};
+    known["description"] = fmt::format("As {} in a Compose file.", branch.key->path);
+  };
+  for (const docker::KeyBranch* key : layout::direct_compose_keys()) add(key->name, *key);
+  for (const layout::ShortName& each : layout::kShortNames)
+    add(each.name, *layout::direct_compose_key(each.path.substr(each.path.rfind('.') + 1)));
+  keys["where"]["type"].push_back("string");
+  keys["reserve"]["properties"]["generic"] = map_of({{"type", "integer"}});
+}
+
+void add_object_sections(Json& table) {
+  for (const std::string_view name : layout::kObjectSections) {
+    Json& section = table["properties"][std::string(name)] = compose_form(*docker::compose_key_tree().entry(name));
+    section["description"] = fmt::format("As the top-level {} of a Compose file.", name);
   }
 }
 
@@ -191,6 +201,8 @@ std::string emit_spec_schema() {
   define(layout::kPlaceRecord, seen, definitions);
   open_places(definitions);
   add_compose_keys(definitions["service"]);
+  add_object_sections(definitions["spec"]);
+  add_object_sections(definitions["stacks"]);
   Json root{{"$schema", "http://json-schema.org/draft-07/schema#"},
             {"title", "swarmplan spec"},
             {"description",
@@ -201,7 +213,8 @@ std::string emit_spec_schema() {
   definitions.erase("spec");
   root["propertyNames"] = Json{{"pattern", layout::kPlaceName.pattern}};
   root["additionalProperties"] = Json{{"$ref", "#/definitions/place"}};
-  for (const char* key : {"extends", "stacks"}) {  // A place may have one of these names.
+  for (const char* key : {"extends", "stacks", "networks", "volumes", "secrets", "configs"}) {
+    // A place may have one of these names.
     Json& field = root["properties"][key];
     field = Json{{"description", field["description"]}, {"anyOf", Json::array({field, root["additionalProperties"]})}};
   }

@@ -18,13 +18,14 @@ text::Finding finding_of(const model::StackSource& stack, const model::Undecided
   std::vector<text::HarmfulSetting> settings;
   for (const std::string& path : dollars.paths) {
     shown.push_back(text::shortened(path));
-    settings.push_back({stack.name, dollars.service, path});
+    settings.push_back({stack.name, dollars.service, dollars.service.empty() ? "" : path});
   }
-  return {.message = {fmt::format("services.{} has a $ in {}", dollars.service, text::enumerate(shown)),
+  const std::string owner = dollars.service.empty() ? "the spec" : "services." + dollars.service;
+  return {.message = {fmt::format("{} has a $ in {}", owner, text::enumerate(shown)),
                       "the spec does not say whether that is a variable or text, and a wrong guess can deploy a wrong "
                       "password"},
           .where = dollars.where,
-          .place = stackfile::deployed_name(stack.prefix, dollars.service),
+          .place = dollars.service.empty() ? "" : stackfile::deployed_name(stack.prefix, dollars.service),
           .help = kBothLines,
           .settings = std::move(settings)};
 }

@@ -6,7 +6,7 @@
 #include <regex>
 
 #include "planner/commands/pipeline/assess.hpp"
-#include "planner/input/layout/compose_settings.hpp"
+#include "planner/input/layout/short_names.hpp"
 #include "planner/output/deployment/service_files.hpp"
 #include "planner/output/deployment/written_stack.hpp"
 #include "tests/support/judge.hpp"
