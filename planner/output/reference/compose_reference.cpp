@@ -29,9 +29,7 @@ worked example.
 - A service that the spec does not name runs on workers (on managers if there are no workers), with the `deploy` of the file. A
   service with `profiles` runs only if the spec names it; rule `service-left-out` reports addresses that still name it. A service
   that only the spec names needs an `image` in the spec.
-- `[services.NAME]` takes precedence over the file. `env` and `labels` are merged by name; other lists are appended.
-  A `healthcheck` replaces that of the file, unless it has only `start_period`.
-  [Compose keys](spec.md#service) in that table merge as in an override file.
+- `[services.NAME]` merges over the files [like an override file](#services-in-the-spec).
 - `env_file` in the spec gives values to `${NAME}`. The plan keeps the variables, and `swarmplan deploy` fills them in.
   It reads every form that Compose reads, also `${NAME:+word}` and variables inside a default, which Docker alone cannot read.
 - If a number that the plan depends on (replicas, reservations, `max_replicas_per_node`) is a variable, its default is checked;
@@ -47,8 +45,8 @@ worked example.
   looks in the caller's environment first; with `--interpolate` swarmplan does too.) `format: raw` takes lines literally.
 - In a `command` or `entrypoint` that is one text, a word that begins with `#` is escaped, because deploy would cut the command there.
   That also applies to a word that comes from a variable.
-- A `tmpfs` with `exec` becomes a local volume of the type tmpfs, one for each task. With `order: start-first` in the file, each task
-  leaves an empty volume behind. If only the spec sets that order, the old and the new task on a node share the volume.
+- A `tmpfs` with `exec` becomes a local volume of the type tmpfs, one for each task. With `order: start-first`, each task
+  leaves an empty volume behind.
 - The name of a secret or config with a `file` depends on the content of the file. A secret with `environment` becomes external.
 - `as_configs = ["./nginx.conf", "./initdb"]` beside `compose` turns the bind mounts of these paths into configs, so no node needs the
   files. They are read-only, belong to root, and keep their executable bit. A folder becomes a read-only tmpfs with one config for each file, up
@@ -73,16 +71,25 @@ and networks of one node (macvlan, ipvlan, host) are errors: no engine attaches 
 
 ## Services in the spec
 
-The keys of `deploy`, and of its `placement` and `resources`, can also stand directly in `[services.NAME]`.
-Two keys for one setting, such as `env` and `environment`, are an error. These things differ from a Compose file:
+`[services.NAME]` is a service of Compose, written in TOML. It is read like a Compose file, and merges like an override file. The top-level tables
+`[networks]`, `[volumes]`, `[secrets]` and `[configs]` do the same.
+
+- The keys of `deploy`, and of its `placement` and `resources`, can also stand directly in the service. Some have a [short name](spec.md#service).
+- Two keys for one setting in one file, such as `env` and `environment`, are an error. Where Compose would refuse the merged service for that reason,
+  the spec's key replaces that of the Compose file. For example, `replicas` replaces `mode: global`, and `mem_limit` replaces a memory limit under `deploy`.
+- In variables, labels, hosts and options, a key with dots is one name: `labels = { traefik.enable = "true" }`.
+- Where a text is meant, a number that TOML would change, such as `1.10`, is an error. Put it in quotes.
+
+These things differ from a Compose file:
 
 | | in the spec | in a Compose file |
 |---|---|---|
 | `labels` | labels of the service, as in `deploy.labels` | labels of the containers |
 | networks and volumes | need no declaration | are declared at the top level |
-| secrets and configs | are external | are declared at the top level |
+| secrets and configs | are external, unless they are declared | are declared at the top level |
 | relative paths | begin at the spec that has them | begin at the first Compose file |
 | `$` | is text, unless the spec has [`variables = "deploy"`](scripts.md#variables) | starts a variable |
+| `replicas` without a Swarm | has no effect, unless it stands under `deploy` | starts that many containers on each host |
 | `restart` without a Swarm | is `unless-stopped` by default | is `no` by default |
 
 `global = true` and `where` choose among the workers, unless `on` names other roles. `mode = "global"`, and `constraints` that name a role,

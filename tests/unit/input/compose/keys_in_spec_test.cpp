@@ -1,5 +1,6 @@
 // The keys of Compose in a table [services.NAME] of the spec.
 #include <doctest/doctest.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>
@@ -131,7 +132,7 @@ TEST_CASE("each key of Compose gives the same stack in the spec and in a compose
     for (const std::string& layout : {kSwarm, kHosts})
       for (const std::string& value : values_for(*key)) {
         const std::string name(key->name), line = name + " = " + value + "\n";
-        if (layout == kHosts && name == "labels") continue;
+        if (layout == kHosts && (name == "labels" || name == "replicas")) continue;
         const bool restarts = name.starts_with("restart");
         const Planned own = plan(layout + kWeb + line + (restarts ? "" : "restart = 'no'\n") +
                                  "[services.db]\nimage = 'db:1'\nrestart = 'no'\n");
@@ -216,6 +217,122 @@ TEST_CASE("over a compose file, the keys merge as in an override file, and paths
   CHECK(extended.at("services.web.volumes.0.source") == "./app/a");
   CHECK(extended.at("services.web.volumes.1.source") == "./base/c");
   CHECK(plan(spec + "volumes = ['./c:/b']\n", files).at("services.web.volumes.1.source") == "./c");
+}
+
+TEST_CASE("each short name gives the same stack as its key of Compose, over a compose file") {
+  const std::vector<text::SourceFile> files{
+      {"compose.yml",
+       "services: {web: {image: 'web:1', environment: {A: a}, deploy: {labels: {a: b}, update_config: {monitor: 60s}, "
+       "rollback_config: {monitor: 50s}, restart_policy: {condition: on-failure}, placement: {constraints: "
+       "[node.platform.os == linux]}, resources: {limits: {cpus: '1'}, reservations: {cpus: '0.5'}}}}}"}};
+  const std::map<std::string_view, std::string> values{
+      {"env", "{ B = 'b' }"},           {"labels", "{ c = 'd' }"},
+      {"limit", "{ memory = '2GiB' }"}, {"max_per_node", "2"},
+      {"reserve", "{ memory = '1g' }"}, {"restart", "{ delay = '9s' }"},
+      {"rollback", "{ delay = '9s' }"}, {"update", "{ order = 'start-first' }"},
+      {"where", "['node.platform.arch == x86_64']"}};
+  const std::string spec = kSwarm + "[stack]\ncompose = 'compose.yml'\n[services.web]\n";
+  for (const layout::ShortName& each : layout::kShortNames) {
+    const Planned planned = plan(fmt::format("{}{} = {}", spec, each.name, values.at(each.name)), files);
+    const Planned in_full = plan(fmt::format("{}{} = {}", spec, each.path, values.at(each.name)), files);
+    CAPTURE(each.name);
+    CHECK(planned.errors.empty());
+    CHECK(in_order(planned.tree) == in_order(in_full.tree));
+    CHECK(in_order(planned.tree) != in_order(plan(spec, files).tree));
+    CHECK(planned.at("services.web.deploy.resources.limits.cpus") == "1");
+    CHECK(planned.at("services.web.deploy.update_config.monitor") == "60s");
+  }
+}
+
+TEST_CASE("the spec replaces a setting of the file that Compose would refuse beside it") {
+  const auto over = [](const std::string& file, const std::string& line, const std::string& path) {
+    return plan(kSwarm + "[stack]\ncompose = 'c.yml'\n[services.web]\n" + line,
+                {{"c.yml", "services: {web: {image: 'web:1', " + file + "}}"}})
+        .at("services.web.deploy." + path);
+  };
+  CHECK(over("deploy: {mode: global}", "replicas = 2", "mode") == "replicated");
+  CHECK(over("deploy: {mode: global}", "global = false", "mode") == "replicated");
+  CHECK(over("deploy: {replicas: 3}", "mode = 'global'", "replicas") == "(none)");
+  CHECK(over("scale: 3", "global = true", "mode") == "global");
+  CHECK(over("deploy: {mode: replicated-job}", "global = true", "mode") == "global-job");
+  CHECK(over("deploy: {replicas: 3}", "scale = 2", "replicas") == "2");
+  CHECK(over("deploy: {resources: {limits: {memory: 1g}}}", "mem_limit = '2g'", "resources.limits.memory") == "2048M");
+  CHECK(over("deploy: {restart_policy: {condition: none}}", "restart = 'always'", "restart_policy.condition") == "none");
+}
+
+TEST_CASE("under extends, the later spec wins in either spelling, and variables and labels merge by name") {
+  const auto extended = [](const std::string& base, const std::string& line, const std::string& path) {
+    return plan("extends = 'base.toml'\n" + kSwarm + "[services.web]\n" + line, {{"base.toml", kWeb + base}})
+        .at("services.web." + path);
+  };
+  CHECK(extended("deploy.replicas = 2", "replicas = 3", "deploy.replicas") == "3");
+  CHECK(extended("mode = 'global'", "replicas = 3", "deploy.mode") == "replicated");
+  CHECK(extended("global = true", "scale = 3", "deploy.replicas") == "3");
+  CHECK(extended("per_zone = 4", "deploy.replicas = 3", "deploy.replicas") == "3");
+  CHECK(extended("replicas = 2\nstrict_zone = true", "global = true", "deploy.mode") == "global");
+  CHECK(extended("replicas = 2", "mode = 'global'", "deploy.mode") == "global");
+  CHECK(extended("limit = { cpus = 1 }", "limits = { memory = '1g' }", "deploy.resources.limits.cpus") == "1");
+  CHECK(extended("limit = { cpus = 1 }", "cpus = 2", "deploy.resources.limits.cpus") == "2");
+  CHECK(extended("restart = { condition = 'none' }", "restart = 'always'", "deploy.restart_policy.condition") == "any");
+  CHECK(extended("spread = 'region'", "preferences = []", "deploy.placement.preferences") == "(none)");
+  CHECK(extended("platform = 'linux/arm64'", "arch = 'amd64'", "deploy.placement.constraints") ==
+        "node.labels.role == worker | node.platform.arch == x86_64");
+  CHECK(extended("dns = ['10.0.0.1']", "dns = ['10.0.0.2']", "dns") == "10.0.0.2");
+  CHECK(extended("environment = ['A=a', 'B=b']", "environment = ['B=c']", "environment") == "A=a | B=c");
+  CHECK(extended("environment = ['A=a', 'B=b']", "env = { B = 'c' }", "environment") == "A=a | B=c");
+  CHECK(extended("labels = { a = 'b' }", "deploy.labels = ['c=d']", "deploy.labels.a") == "b");
+}
+
+TEST_CASE("a dotted key is one name, and a number keeps its digits or is refused") {
+  CHECK(plan(kSwarm + kWeb + "extra_hosts = { db.internal = '10.0.0.3' }").at("services.web.extra_hosts") ==
+        "db.internal:10.0.0.3");
+  CHECK(plan(kSwarm + kWeb + "env = { discovery.type = 'single-node', RATE = 0.5 }").at("services.web.environment") ==
+        "discovery.type=single-node | RATE=0.5");
+  CHECK(plan(kSwarm + kWeb + "labels = { a.b = '1', 'a.b' = '2' }").at("") ==
+        "services.web.labels has the name a.b twice, with and without quotes");
+  CHECK(plan(kSwarm + kWeb + "env = { VERSION = 1.10 }").at("") ==
+        "services.web.env.VERSION: this is a number, so the service would get the text 1.1");
+  CHECK(plan(kSwarm + kWeb + "command = ['run', 2.0]").errors.size() == 1);
+  CHECK(plan(kSwarm + kWeb + "limit = { cpus = 2.0 }").at("services.web.deploy.resources.limits.cpus") == "2");
+}
+
+TEST_CASE("the top-level tables of Compose declare objects, also for the services of a file") {
+  const std::vector<text::SourceFile> files{
+      {"app/c.yml", "services: {web: {image: 'web:1', networks: [workers], volumes: ['data:/data'], configs: [site]}}"},
+      {"site.conf", "listen 80\n"}};
+  const std::string tables =
+      "networks.workers = { internal = true }\nconfigs.site.file = 'site.conf'\nvolumes.data.driver_opts.o = 'a=$B'\n";
+  const Planned planned = plan(tables + kSwarm + "[stack]\ncompose = 'app/c.yml'\nvariables = 'plan'\n", files);
+  CHECK(planned.at("networks.workers.internal") == "true");
+  CHECK(planned.at("configs.site.file") == "./site.conf");
+  CHECK(planned.at("volumes.data.driver_opts.o") == "a=$$B");
+  CHECK(only(judge_spec(tables + kSwarm + kWeb), "variable-in-spec").size() == 1);
+  CHECK(plan(kSwarm + kWeb + "[networks.front]\ndrivr = 'overlay'\n").errors.at(0).help == "did you mean driver?");
+  CHECK(plan(kSwarm + "[stacks.app.services.web]\nimage = 'web:1'\n[volumes.data]\n").errors.at(0).help ==
+        "write [stacks.NAME.volumes] for the stack that uses it");
+}
+
+TEST_CASE("a location may have the name of a table of Compose") {
+  const pipeline::Assessed assessed = pipeline::assess("[networks]\na = { managers = 1 }\n", "shop.toml", {});
+  REQUIRE(assessed.report);
+  CHECK(assessed.report->facts.cluster.topology.places.front().id == "networks");
+}
+
+TEST_CASE("`on` under [stack] is the default of all services, and keeps the managers active") {
+  const std::string spec = kSwarm + "[stack]\ncompose = 'c.yml'\non = 'manager'\n" + kWeb + "on = 'worker'\n";
+  const std::vector<text::SourceFile> files{{"c.yml", "services: {db: {image: 'db:1'}}"}};
+  CHECK(plan(spec, files).at("services.db.deploy.placement.constraints") == "node.labels.role == manager");
+  CHECK(plan(spec, files).at("services.web.deploy.placement.constraints") == "node.labels.role == worker");
+  const pipeline::Assessed assessed = pipeline::assess(spec, "shop.toml", input_files_of(files));
+  for (const model::Pool& pool : assessed.report->facts.cluster.topology.pools)
+    CHECK(pool.availability == model::Availability::active);
+}
+
+TEST_CASE("one run shows the errors of the layout and of the services") {
+  const Planned planned = plan("[fra]\na = { managers = -1 }\n" + kWeb + "ports = ['80:x']\nusr = 'me'\n");
+  std::vector<int> lines;
+  for (const text::Finding& error : planned.errors) lines.push_back(error.where.line);
+  CHECK(lines == std::vector{2, 5, 6});
 }
 
 TEST_CASE("an error of the Compose reader stands at its line of the spec") {
