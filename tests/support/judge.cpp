@@ -4,6 +4,7 @@
 
 #include "planner/commands/lint/lint.hpp"
 #include "planner/commands/pipeline/assess.hpp"
+#include "planner/input/compose/read_compose.hpp"
 #include "planner/input/stackfile/placeholder_services.hpp"
 #include "planner/rules/run_rules.hpp"
 
@@ -27,6 +28,14 @@ std::vector<text::Finding> judge(const model::Cluster& cluster) {
   rules::silence(findings, facts.file, cluster.allowances);
   rules::sort_findings(findings);
   return findings;
+}
+
+layout::Reading read_with_services(std::string_view text, std::string_view file) {
+  layout::Reading reading = layout::read_cluster(text, file);
+  if (reading.cluster && !reading.cluster->services.empty())
+    reading.findings = compose::read_compose(*reading.cluster, file, {});
+  if (!reading.findings.empty()) reading.cluster.reset();
+  return reading;
 }
 
 std::vector<text::Finding> judge_spec(std::string_view text) { return judge_file({"cluster.toml", text}); }

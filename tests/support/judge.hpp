@@ -7,6 +7,7 @@
 
 #include "planner/base/model/input_files.hpp"
 #include "planner/base/text/sources.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::test {
@@ -15,6 +16,9 @@ rules::Facts facts_of(model::Cluster cluster);
 
 /// Findings on a layout made without a spec.
 std::vector<text::Finding> judge(const model::Cluster& cluster);
+
+/// Reads a spec that names no files, together with its services.
+layout::Reading read_with_services(std::string_view text, std::string_view file);
 
 /// Findings of `lint` on a spec.
 std::vector<text::Finding> judge_spec(std::string_view text);

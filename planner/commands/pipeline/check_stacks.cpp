@@ -120,6 +120,33 @@ bool is_refusal(const text::Finding& finding, const model::StackSource& source) 
                            : rules::find_rule(finding.rule)->refused && !finding.among_stacks;
 }
 
+void add_lines_of(const yaml::YamlValue& value, text::SourceRange table,
+                  std::map<std::pair<int, int>, text::SourceRange>& tables) {
+  tables.emplace(std::pair(value.where.file, value.where.line), table);
+  for (const yaml::YamlValue& item : value.items) add_lines_of(item, table, tables);
+  for (const yaml::YamlField& entry : value.entries) {
+    tables.emplace(std::pair(entry.where.file, entry.where.line), table);
+    add_lines_of(entry.value, table, tables);
+  }
+}
+
+/// A comment at the header of a service in the spec covers all lines of that table.
+void apply_comments_at_tables(const rules::Facts& facts, std::vector<text::Finding>& findings,
+                              std::vector<rules::Allowed>& allowed) {
+  if (facts.cluster.allowances.empty() || findings.empty()) return;
+  std::map<std::pair<int, int>, text::SourceRange> tables;  // by file and line
+  for (const model::Service& service : facts.cluster.services)
+    if (service.compose_keys) add_lines_of(service.compose_keys->tree, service.where, tables);
+  std::erase_if(findings, [&](const text::Finding& finding) {
+    const auto table = tables.find({finding.where.file, finding.where.line});
+    if (table == tables.end()) return false;
+    std::vector<text::Finding> moved{finding};
+    moved.front().where = table->second;
+    move_all(rules::silence(moved, facts.file, facts.cluster.allowances, facts.today), allowed);
+    return moved.empty();
+  });
+}
+
 /// Where no name changes, the tree of all services is the one stack that is deployed. This describes it in `source`.
 std::vector<SingleStack> borrow_whole_tree(rules::Facts& facts, const model::FileSize& size_of,
                                            model::StackSource& source) {
@@ -260,6 +287,7 @@ void apply_comments(const rules::Facts& facts, std::vector<text::Finding>& findi
                     std::vector<rules::Allowed>& allowed) {
   const model::ComposeSource& source = facts.cluster.compose_source;
   move_all(rules::silence(findings, facts.file, facts.cluster.allowances, facts.today), allowed);
+  apply_comments_at_tables(facts, findings, allowed);
   for (std::size_t i = 1; i < source.files.size(); ++i)
     move_all(rules::silence(findings, source.files[i], source.allowances[i], facts.today), allowed);
 }

@@ -30,8 +30,9 @@ std::string identity(std::string_view list, const yaml::YamlValue& item) {
   if (!item.is_mapping()) return {};
   if (list == "ports") return part(item.find("published") != nullptr ? "published" : "target") + part("protocol");
   if (list == "volumes") return part("target");
-  if (list == "secrets" || list == "configs") return part("source");
-  return {};
+  if (list != "secrets" && list != "configs") return {};
+  const std::string target = part(item.find("target") != nullptr ? "target" : "source");
+  return target.starts_with('/') ? target : (list == "secrets" ? "/run/secrets/" : "/") + target;
 }
 
 void join_lists(std::string_view key, yaml::YamlValue& base, yaml::YamlValue over) {
@@ -48,7 +49,7 @@ void join_lists(std::string_view key, yaml::YamlValue& base, yaml::YamlValue ove
 }
 
 bool replaces(std::string_view key) {
-  constexpr std::array<std::string_view, 4> keys{"command", "entrypoint", "test", "aliases"};
+  constexpr std::array<std::string_view, 3> keys{"command", "entrypoint", "test"};
   return std::ranges::find(keys, key) != keys.end();
 }
 

@@ -28,6 +28,7 @@ CASES = {
     "annotations": PAIRS[:1],
     "attach": FLAGS,
     "blkio_config": [({"weight": 300}, {"weight": 400})],
+    "build": [(None, {"context": "/src"})],
     "cap_add": [(["NET_ADMIN"], ["SYS_TIME", "NET_ADMIN"])],
     "cap_drop": [(["MKNOD"], ["ALL"])],
     "cgroup": [("host", "private")],
@@ -51,7 +52,7 @@ CASES = {
     "deploy.labels": PAIRS,
     "deploy.mode": [("replicated", "global"), ("global", "replicated")],
     "deploy.placement": [({"max_replicas_per_node": 2}, {"constraints": ["node.platform.os == linux"]})],
-    "deploy.placement.constraints": [(["node.platform.os == linux"], ["node.labels.zone == fra.a"])],
+    "deploy.placement.constraints": [(["node.platform.os == linux"], ["node.platform.arch == x86_64"])],
     "deploy.placement.max_replicas_per_node": [(2, 1)],
     "deploy.placement.preferences": [([{"spread": "node.labels.region"}], [{"spread": "node.labels.zone"}])],
     "deploy.replicas": [(2, 3), (2, 0)],
@@ -129,5 +130,4 @@ CASES = {
     "volumes": [(["one:/a"], ["two:/b:ro"]), (["one:/a"], ["two:/a"]),
                 (["one:/a"], [{"type": "bind", "source": "/srv", "target": "/a"}])],
     "working_dir": [("/one", "/two")],
-    "build": [(None, {"context": "/src"})],
 }

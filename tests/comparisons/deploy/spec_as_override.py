@@ -43,8 +43,8 @@ def nested(path, value):
 def comparable(value, key=""):
     """Compose sorts some lists, and spells out some defaults."""
     if isinstance(value, dict):
-        return {name: comparable(each, name) for name, each in value.items()
-                if each not in ({}, None) and (name, each) != ("create_host_path", True)}
+        return {name: comparable(each or {} if key == "networks" else each, name) for name, each in value.items()
+                if (name, each) not in (("labels", {}), ("volume", {}))}
     if not isinstance(value, list) or key in ("command", "entrypoint", "test", "preferences"):
         return value
     if key in ("secrets", "configs"):
@@ -56,10 +56,12 @@ def comparable(value, key=""):
 
 def planned_service(folder, layout, files, line=""):
     (folder / "shop.toml").write_text(f"{layout}[stack]\ncompose = {toml(files)}\n[services.web]\n{line}\n")
-    (folder / "written.yml").write_text(run(folder, SWARMPLAN, "stack", "shop.toml", "--values"))
+    options = ["--file", "compose.yml"] if layout == HOSTS else []
+    (folder / "written.yml").write_text(run(folder, SWARMPLAN, "stack", "shop.toml", "--values", *options))
     if layout == HOSTS:
         return composed_service(folder, "written.yml")
-    return comparable(yaml.safe_load(run(folder, "docker", "stack", "config", "-c", "written.yml"))["services"]["web"])
+    service = yaml.safe_load(run(folder, "docker", "stack", "config", "-c", "written.yml"))["services"]["web"]
+    return comparable({"networks": {"default": None}, **service})
 
 
 def compose_config(folder, *files):
@@ -88,13 +90,13 @@ def check(case):
             of_spec = planned_service(folder, SWARM, ["base.yml"], line)
             results = {"an override file": (of_spec, planned_service(folder, SWARM, ["base.yml", "over.yml"])),
                        "Compose": (of_spec, planned_service(folder, SWARM, ["merged.yml"]))}
-            if key not in ("labels", "replicas", "restart"):  # docs/compose.md says what these mean without a Swarm.
+            if key not in ("build", "labels", "replicas", "restart"):  # See "Without a Swarm" in docs/compose.md.
                 results["Compose on the hosts"] = (planned_service(folder, HOSTS, ["base.yml"], line),
                                                    composed_service(folder, "base.yml", "over.yml"))
         except AssertionError as error:
             return [f"{line} over {earlier}: {error}"]
-    return [f"{line} over {earlier}:\n  the spec gives {one}\n  {what} gives {other}"
-            for what, (one, other) in results.items() if one != other]
+    return [f"{line} over {earlier}: {name} is {one.get(name)}, but with {what} {other.get(name)}"
+            for what, (one, other) in results.items() for name in one | other if one.get(name) != other.get(name)]
 
 
 def all_cases():

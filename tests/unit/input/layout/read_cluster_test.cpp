@@ -21,7 +21,7 @@ bool contains(const std::string& text, const std::string& part) { return text.fi
 
 void check(const Wrong& wrong) {
   CAPTURE(wrong.text);
-  const layout::Reading reading = layout::read_cluster(wrong.text, "x.toml");
+  const layout::Reading reading = read_with_services(wrong.text, "x.toml");
   CHECK_FALSE(reading.cluster.has_value());
   std::string reported;
   bool found = false;
@@ -40,7 +40,7 @@ void check(const Wrong& wrong) {
 
 model::Cluster read(const std::string& text) {
   CAPTURE(text);
-  layout::Reading reading = layout::read_cluster(text, "x.toml");
+  layout::Reading reading = read_with_services(text, "x.toml");
   std::string reported;
   for (const text::Finding& finding : reading.findings) reported += finding.message + "\n";
   CAPTURE(reported);
@@ -110,7 +110,7 @@ TEST_CASE("what no Swarm has is refused in one line") {
         std::pair("[domains.k]\n" + many(10'001, "d", " = ['f.a']\n").substr(19), "10001 domains of one kind"),
         std::pair(many(100'001, "[g.z", "]\nworkers = 1\n"), "locations and pools, at most 100000"),
         std::pair(std::string((std::size_t{12} << 20) + 1, '\n'), "bytes, at most 12 MiB are read")}) {
-    const layout::Reading reading = layout::read_cluster(text, "spec.toml");
+    const layout::Reading reading = read_with_services(text, "spec.toml");
     CHECK(!reading.cluster);
     REQUIRE(reading.findings.size() == 1);
     CHECK(reading.findings[0].rule == "too-large");
@@ -182,7 +182,7 @@ TEST_CASE("a reference may be the end of a name that no other place or domain ha
   const auto with = [&](const std::string& name) {
     std::string text = places + rest;
     for (std::size_t at = text.find('%'); at != std::string::npos; at = text.find('%')) text.replace(at, 1, name);
-    return layout::read_cluster(text, "c.toml");
+    return read_with_services(text, "c.toml");
   };
   const layout::Reading shortened = with("fsn1"), full = with("eu.fsn1");
   REQUIRE(shortened.cluster);
@@ -192,7 +192,7 @@ TEST_CASE("a reference may be the end of a name that no other place or domain ha
 }
 
 TEST_CASE("a name that is wrong in several places is one error") {
-  const layout::Reading reading = layout::read_cluster(
+  const layout::Reading reading = read_with_services(
       "[eu.fsn1]\na = { managers = 1 }\n[us.iad]\nb = { managers = 1 }\n[domains]\nx = ['eu.fns']\ny = ['eu.fns']\n"
       "[[links]]\nbetween = ['eu.fns', 'us.iad']\n[latency]\n'eu.fns' = { 'us.iad' = 90 }\n",
       "c.toml");
@@ -282,7 +282,7 @@ TEST_CASE("errors in references, domains, goals, links, network, edges") {
 
 TEST_CASE("one mistake is reported once, several all at once") {
   const layout::Reading one =
-      layout::read_cluster("[f.a]\nworkers = { count = 5, labels = { 'a/b' = 'x' } }\n", "x.toml");
+      read_with_services("[f.a]\nworkers = { count = 5, labels = { 'a/b' = 'x' } }\n", "x.toml");
   CHECK(one.findings.size() == 1);
   const std::string zone = "[f.a]\nworkers = 1\n";
   for (const std::string& text :
@@ -294,11 +294,11 @@ TEST_CASE("one mistake is reported once, several all at once") {
         std::string("[us]\naz-1 = { managers = 1 }\n[us.west]\na = { workers = 1 }\n[domains]\nx = ['us.west']\n"),
         std::string("[cluster]\nhostname = 'x'\n[f.a]\nworkers = 1000\n")}) {
     CAPTURE(text);
-    const layout::Reading reported = layout::read_cluster(text, "x.toml");
+    const layout::Reading reported = read_with_services(text, "x.toml");
     for (const text::Finding& finding : reported.findings) CAPTURE(finding.message);
     CHECK(reported.findings.size() == 1);
   }
-  const layout::Reading three = layout::read_cluster("[f.a]\nwokers = 1\nmanagers = -1\nworkers = 1.5\n", "x.toml");
+  const layout::Reading three = read_with_services("[f.a]\nwokers = 1\nmanagers = -1\nworkers = 1.5\n", "x.toml");
   CHECK(three.findings.size() == 3);
   CHECK(std::is_sorted(three.findings.begin(), three.findings.end(),
                        [](const text::Finding& a, const text::Finding& b) { return a.where < b.where; }));
@@ -306,7 +306,7 @@ TEST_CASE("one mistake is reported once, several all at once") {
 
 TEST_CASE("sections after a syntax error are not reported as missing") {
   const layout::Reading reading =
-      layout::read_cluster("[us]\nlocation = { lat = 100, lon = 0 }\n[us.west.a\nworkers = 1\n", "x.toml");
+      read_with_services("[us]\nlocation = { lat = 100, lon = 0 }\n[us.west.a\nworkers = 1\n", "x.toml");
   REQUIRE(reading.findings.size() == 2);
   CHECK(reading.findings[0].rule == "out-of-range");
   CHECK(reading.findings[1].rule == "invalid-syntax");
@@ -415,7 +415,7 @@ TEST_CASE("domains in domains: membership by attribute counts, and chains and di
   for (int i = 0; i < 5000; ++i)
     text += "d" + std::to_string(i) + " = ['d" + std::to_string(i + 1) + "', 'd" + std::to_string(i + 1) + "']\n";
   CHECK(read(text + "d5000 = ['f']\n").topology.domains.size() == 5003);
-  CHECK(layout::read_cluster(text + "d5000 = ['d0']\n", "x.toml").findings.size() ==
+  CHECK(read_with_services(text + "d5000 = ['d0']\n", "x.toml").findings.size() ==
         1);  // reported where the cycle closes
 }
 
@@ -433,7 +433,7 @@ TEST_CASE("the default address pool avoids the nodes' addresses") {
 
 TEST_CASE("the stack's default name comes from the file name") {
   const auto name = [](const std::string& file) {
-    return layout::read_cluster("[f.a]\nworkers = 1\n", file).cluster->name;
+    return read_with_services("[f.a]\nworkers = 1\n", file).cluster->name;
   };
   CHECK(name("dir/my shop!.toml") == "my-shop-");
   CHECK(name("--x.toml") == "x");
