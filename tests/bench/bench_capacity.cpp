@@ -4,7 +4,7 @@
 #include <string>
 
 #include "planner/analysis/capacity/capacity.hpp"
-#include "planner/input/layout/read_cluster.hpp"
+#include "planner/commands/pipeline/assess.hpp"
 
 using namespace planner;
 
@@ -29,9 +29,9 @@ std::string spec(int nodes) {
 }
 
 void judge(int nodes) {
-  const layout::Reading reading = layout::read_cluster(spec(nodes), "cluster.toml");
+  const pipeline::Opened reading = pipeline::open_layout(spec(nodes), "cluster.toml", {});
   if (!reading.cluster) {
-    for (const text::Finding& finding : reading.findings) std::printf("%s\n", finding.message.c_str());
+    for (const text::Finding& finding : reading.errors) std::printf("%s\n", finding.message.c_str());
     return;
   }
   const stackfile::Stack stack = stackfile::make_stack(*reading.cluster);

@@ -88,7 +88,7 @@ std::string broken_on_the_way(std::string_view text, const model::InputFiles& in
   if (!reading.cluster) return reading.findings.empty() ? "refused without a word" : "";
   if (reading.cluster->topology.nodes.size() > most_nodes) return "";
   const pipeline::Assessed assessed = pipeline::assess(text, "spec.toml", inputs, {.depth = pipeline::Depth::details});
-  if (!assessed.report) return "read, and then refused";
+  if (!assessed.report) return assessed.errors.at(0).rule == "invalid-compose" ? "" : "read, and then refused";
   const std::string report = report::emit_report_text(*assessed.report);
   const pipeline::Planned planned = pipeline::plan(text, "spec.toml", inputs);
   if (report.empty() || (planned.valid && report != planned.summary)) return "not the same bytes twice";

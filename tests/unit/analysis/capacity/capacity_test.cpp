@@ -12,13 +12,14 @@
 #include "planner/base/text/index.hpp"
 #include "planner/input/layout/read_cluster.hpp"
 #include "tests/support/brute_fit.hpp"
+#include "tests/support/judge.hpp"
 #include "tests/support/random_cases.hpp"
 
 namespace planner::test::capacity_test {
 namespace {
 
 model::Cluster read(const std::string& text) {
-  layout::Reading reading = layout::read_cluster(text, "cluster.toml");
+  layout::Reading reading = read_with_services(text, "cluster.toml");
   REQUIRE(reading.cluster.has_value());
   return *reading.cluster;
 }

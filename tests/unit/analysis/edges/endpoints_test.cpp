@@ -4,12 +4,13 @@
 
 #include "planner/analysis/geodns/dns_zone.hpp"
 #include "planner/input/layout/read_cluster.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::endpoints_test {
 namespace {
 
 std::vector<edges::Endpoint> endpoints_in(const std::string& more) {
-  const layout::Reading reading = layout::read_cluster(R"([us.west]
+  const layout::Reading reading = read_with_services(R"([us.west]
 a = { loadbalancer = 1, services = 1 }
 [eu.west]
 a = { loadbalancer = 1, services = 1 }
@@ -77,7 +78,7 @@ TEST_CASE("a domain of a user leads to a region or to the nearest edge, and has 
 
 TEST_CASE("a domain in the zone has a record, also the zone itself, and none of two meanings") {
   const auto read = [](const std::string& domains) {
-    return layout::read_cluster("[dns]\nzone = \"cdn.example\"\ndomains = { " + domains + R"( }
+    return read_with_services("[dns]\nzone = \"cdn.example\"\ndomains = { " + domains + R"( }
 [fra]
 a = { loadbalancer = 1, services = 1 }
 [ams]

@@ -7,6 +7,7 @@
 #include <numeric>
 
 #include "planner/input/layout/read_cluster.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::forecast_test {
 namespace {
@@ -17,7 +18,7 @@ constexpr const char* kThreeZones =
 
 failure::Forecast forecast(const std::string& text, const failure::FailureQuestion& asked,
                            std::optional<int> seeds = 200) {
-  const layout::Reading reading = layout::read_cluster(text, "spec.toml");
+  const layout::Reading reading = read_with_services(text, "spec.toml");
   REQUIRE(reading.cluster.has_value());
   const failure::FailureReading failure = failure::read_failure(reading.cluster->topology, asked);
   REQUIRE(failure.errors.empty());
@@ -208,7 +209,7 @@ TEST_CASE("autoscaled pools count with their minimum; placeholder services are n
   const failure::ServiceForecast web =
       forecast(layout + service("web", "replicas = 4\nmax_per_node = 1"), {{}, {}, {}}).services.at(0);
   CHECK(web.pending == 2);
-  const layout::Reading reading = layout::read_cluster(kThreeZones, "spec.toml");
+  const layout::Reading reading = read_with_services(kThreeZones, "spec.toml");
   const failure::FailureReading failure = failure::read_failure(reading.cluster->topology, {});
   CHECK_FALSE(failure::forecast_services(*reading.cluster, stackfile::make_stack(*reading.cluster), failure.failure,
                                          simulate_failure(*reading.cluster, {}, failure.failure), 1));

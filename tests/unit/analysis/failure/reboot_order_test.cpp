@@ -9,6 +9,7 @@
 #include "planner/analysis/failure/maintenance.hpp"
 #include "planner/base/text/index.hpp"
 #include "planner/input/layout/read_cluster.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::reboot_order_test {
 namespace {
@@ -19,7 +20,7 @@ failure::RebootOrder order_of(int replicas) {
   for (const char zone : {'a', 'b', 'c'})
     text += fmt::format("{} = {{ managers = 1, workers = {{ count = 4, cpus = 4 }} }}\n", zone);
   text += fmt::format("[services.api]\nimage = \"x\"\nreplicas = {}\nreserve = {{ cpus = 3 }}\n", replicas);
-  const layout::Reading reading = layout::read_cluster(text, "spec.toml");
+  const layout::Reading reading = read_with_services(text, "spec.toml");
   REQUIRE(reading.cluster.has_value());
   const model::Cluster& cluster = *reading.cluster;
   const stackfile::Stack stack = stackfile::make_stack(cluster);

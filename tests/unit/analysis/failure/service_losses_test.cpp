@@ -4,12 +4,13 @@
 #include <doctest/doctest.h>
 
 #include "planner/input/layout/read_cluster.hpp"
+#include "tests/support/judge.hpp"
 
 namespace planner::test::service_losses_test {
 namespace {
 
 std::vector<failure::ServiceLoss> losses(const std::string& text, const std::vector<std::string>& crowded = {}) {
-  const layout::Reading reading = layout::read_cluster(text, "spec.toml");
+  const layout::Reading reading = read_with_services(text, "spec.toml");
   REQUIRE(reading.cluster.has_value());
   return failure::worst_service_losses(*reading.cluster, stackfile::make_stack(*reading.cluster), crowded);
 }

@@ -13,6 +13,7 @@
 #include "planner/analysis/placement/orchestrator.hpp"
 #include "planner/base/text/index.hpp"
 #include "planner/input/layout/read_cluster.hpp"
+#include "tests/support/judge.hpp"
 #include "tests/support/random_cases.hpp"
 
 namespace planner::test::service_needs_test {
@@ -23,7 +24,7 @@ struct Judged {
   stackfile::Stack stack;
 
   explicit Judged(const std::string& text) {
-    layout::Reading reading = layout::read_cluster(text, "spec.toml");
+    layout::Reading reading = read_with_services(text, "spec.toml");
     REQUIRE(reading.cluster.has_value());
     cluster = std::move(*reading.cluster);
     stack = stackfile::make_stack(cluster);

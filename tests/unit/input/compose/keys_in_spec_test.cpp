@@ -328,6 +328,15 @@ TEST_CASE("`on` under [stack] is the default of all services, and keeps the mana
     CHECK(pool.availability == model::Availability::active);
 }
 
+TEST_CASE("a finding stands at its key, and a comment at the header of the table allows it") {
+  const std::string service = kWeb + "ports = ['2377:80']\n";
+  const std::vector<text::Finding> found = judge_spec(kSwarm + service);
+  const auto on_port = std::ranges::find(found, 6, [](const text::Finding& each) { return each.where.line; });
+  REQUIRE(on_port != found.end());
+  const std::string comment = "# swarmplan: allow " + on_port->rule + " because it is meant\n";
+  CHECK(judge_spec(kSwarm + comment + service).size() == found.size() - 1);
+}
+
 TEST_CASE("one run shows the errors of the layout and of the services") {
   const Planned planned = plan("[fra]\na = { managers = -1 }\n" + kWeb + "ports = ['80:x']\nusr = 'me'\n");
   std::vector<int> lines;

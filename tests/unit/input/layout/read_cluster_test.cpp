@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <string>
+#include "tests/support/judge.hpp"
 #include <vector>
 
 namespace planner::test::read_cluster_test {

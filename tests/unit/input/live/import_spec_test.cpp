@@ -38,7 +38,7 @@ std::string import(const std::string& json) {
 }
 
 model::Cluster read(const std::string& spec) {
-  layout::Reading reading = layout::read_cluster(spec, "cluster.toml");
+  layout::Reading reading = read_with_services(spec, "cluster.toml");
   CAPTURE(spec);
   for (const text::Finding& finding : reading.findings) FAIL_CHECK(finding.where.line << ": " << finding.message);
   REQUIRE(reading.cluster);
