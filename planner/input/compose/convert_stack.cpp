@@ -9,6 +9,8 @@
 #include <tuple>
 #include <utility>
 
+#include "planner/base/docker/names.hpp"
+#include "planner/base/docker/variables.hpp"
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/nearest.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
@@ -287,6 +289,10 @@ void check_defined(Conversion& conversion, const yaml::YamlValue& root) {
   const auto check = [&](std::string_view section, const std::string& name, const yaml::YamlValue& at,
                          const std::string& service) {
     // The spec need not declare what its services name.
+    if (at.where.file <= 0 && !name.empty() && !docker::holds_variable(name) && !docker::is_object_name(name))
+      conversion.error(yaml::new_text(name, at), fmt::format("services.{}.{}", service, section),
+                       fmt::format("Docker refuses the name \"{}\"", docker::literal_of(name)),
+                       "use 1 to 64 of A-Z a-z 0-9 - _ ., with a letter or digit first and last");
     if (at.where.file > 0 && !name.empty() && name.find('$') == std::string::npos && !defined(section, name))
       conversion.error(at, fmt::format("services.{}.{}", service, section),
                        fmt::format("{} is not defined: {} refuses the file", name, conversion.reader()),
@@ -295,8 +301,7 @@ void check_defined(Conversion& conversion, const yaml::YamlValue& root) {
   for (const yaml::YamlField& service : services->value.entries) {
     if (const yaml::YamlField* networks = service.value.find("networks"))
       for (const yaml::YamlField& network : networks->value.entries)
-        if (network.key != "default" && network.where.file > 0)
-          check("networks", network.key, networks->value, service.key);
+        if (network.key != "default") check("networks", network.key, {.where = network.where}, service.key);
     for (const std::string_view section : {"volumes", "secrets", "configs"})
       if (const yaml::YamlField* list = service.value.find(section))
         for (const yaml::YamlValue& item : list->value.items) {

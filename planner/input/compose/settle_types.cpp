@@ -63,6 +63,9 @@ void Settler::value(yaml::YamlValue& value, const docker::ComposeKey& key, const
   if (!fits()) conversion_.use_default(value, path);
   if (!fits() && key.value.has(docker::kNoReal) && docker::shapes_of(value, key) == docker::kNumber)
     return conversion_.error(value, path, "it must be a whole number, without a point or an exponent", "");
+  if (!fits() && value.is_scalar() && (key.value.shapes & docker::kList) != 0 && !docker::holds_variable(value.text))
+    return conversion_.error(value, path, "it must be " + docker::words_of_shapes(key.value.shapes),
+                             "put the value between [ and ]");
   if (!fits())
     return conversion_.error(
         value, path,

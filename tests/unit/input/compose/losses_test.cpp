@@ -160,7 +160,7 @@ TEST_CASE("numbers with a variable use its default and are reported") {
   CHECK(says(reported(result, "services.a.deploy.resources.reservations.memory"), "no default"));
 
   const ComposeResult said = run({service(deploy), "[services.a]\nreplicas = 3\nreserve = { cpus = 1 }\n"});
-  CHECK(stackfile::deploy_time_values(said.services[0]).size() == 1);  // max_replicas_per_node
+  CHECK(stackfile::deploy_time_values(said.services[0]).size() == 2);  // max_replicas_per_node and the memory
   const ComposeResult given = run({.compose = service(deploy), .variables = model::Variables{{"B", "64m"}}});
   CHECK(stackfile::deploy_time_values(given.services[0]).size() == 3);  // The shell may set the others.
   CHECK(*given.services[0].reserve->memory == 64 << 20);

@@ -5,8 +5,9 @@
 
 #include <algorithm>
 #include <string>
-#include "tests/support/judge.hpp"
 #include <vector>
+
+#include "tests/support/judge.hpp"
 
 namespace planner::test::read_cluster_test {
 namespace {
@@ -160,7 +161,7 @@ TEST_CASE("errors in roles, pools and nodes") {
             {4, 1},
             {"63"}},
            {"[cluster]\nname = 'shop'\n[f.a]\nworkers = 1\n[services." + std::string(59, 'a') + "]\nimage = 'x'\n",
-            "invalid-name",
+            "invalid-compose",
             {5, 11},
             {"64 characters", "at most 63"}},
            {"[f.a]\nworkers = { count = 1, labels = { zone = 'x' } }\n", "conflicting-keys", {2, 35}, {"zone"}},
@@ -263,10 +264,10 @@ TEST_CASE("errors in references, domains, goals, links, network, edges") {
             {"edge"}},
            {zone + "[services.web]\nimage = 'x'\nreplicas = 1\nglobal = true\n",
             "conflicting-keys",
-            {3, 11},
-            {"2 of them"}},
+            {6, 1},
+            {"replicas and global"}},
            {zone + "[services.web]\nimage = 'x'\nreplicas = 1\nwhere = ['node.labels.a=b']\n",
-            "invalid-value",
+            "invalid-compose",
             {6, 10},
             {"=="}},
            {zone + "[services.web]\nreplicas = 1\n", "missing-key", {3, 11}, {"image"}},
@@ -274,7 +275,7 @@ TEST_CASE("errors in references, domains, goals, links, network, edges") {
             "duplicate-name",
             {6, 11},
             {"differ only in case"}},
-           {zone + "[services.web]\nimage = 'x'\nreplicas = 1\nports = '80:80'\n", "wrong-type", {6, 9}, {"array"}},
+           {zone + "[services.web]\nimage = 'x'\nreplicas = 1\nports = '80:80'\n", "invalid-compose", {6, 9}, {"list"}},
            {zone + "[cluster]\nnam = 'x'\n", "unknown-key", {4, 1}, {"nam in cluster", "name"}},
            {zone + "[cluster]\ntopology = 'central'\n", "invalid-value", {4, 12}, {"centralized"}},
        })
