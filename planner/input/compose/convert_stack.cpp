@@ -289,7 +289,8 @@ void check_defined(Conversion& conversion, const yaml::YamlValue& root) {
   const auto check = [&](std::string_view section, const std::string& name, const yaml::YamlValue& at,
                          const std::string& service) {
     // The spec need not declare what its services name.
-    if (at.where.file <= 0 && !name.empty() && !docker::holds_variable(name) && !docker::is_object_name(name))
+    if (at.where.file <= 0 && !name.empty() && !docker::holds_variable(name) && !docker::is_object_name(name) &&
+ !defined(section, name))
       conversion.error(yaml::new_text(name, at), fmt::format("services.{}.{}", service, section),
                        fmt::format("Docker refuses the name \"{}\"", docker::literal_of(name)),
                        "use 1 to 64 of A-Z a-z 0-9 - _ ., with a letter or digit first and last");

@@ -115,7 +115,7 @@ void add_host_services(const model::Cluster& cluster, Stack& stack) {
     copy.preferences.clear();
     if (!service.constraints.empty())
       stack.notes.push_back(
-          fmt::format("{}: `where` is Swarm's and is left out: every host runs all services.", service.name));
+          fmt::format("{}: constraints have no effect without a Swarm: every host runs all services.", service.name));
   }
 }
 
