@@ -81,7 +81,9 @@ std::string command_with(std::vector<std::string> words, const DeployArguments& 
 ClientRun client_run_of(const FilledStack& stack) {
   ClientRun run{stack.name, stack.as_written ? stack.files : std::vector<std::string>{"-"}, stack.text};
   for (std::string& entry : own_environment())
-    if (!stack.hidden.contains(entry.substr(0, entry.find('=')))) run.environment.push_back(std::move(entry));
+    if (const std::string name = entry.substr(0, entry.find('='));
+        !stack.hidden.contains(name) && !stack.variables.contains(name))
+      run.environment.push_back(std::move(entry));
   for (const auto& [name, value] : stack.variables) run.environment.push_back(name + "=" + value);
   return run;
 }

@@ -68,6 +68,7 @@ struct StackSource {
   std::vector<std::string> after = {};
   std::vector<std::size_t> files = {};  // The indices refer to Cluster::compose.
   std::vector<ComposeFile> env_files = {};
+  std::string name_variable = {};            // This variable of its files has the stack's name as its value.
   std::vector<ComposeFile> as_configs = {};  // The bind mounts of these paths become configs.
   std::vector<std::string> bases = {};       // The spec extends these files, whose paths begin at its folder.
   /// --env-file is given, or the spec has the key `env_file` for this stack, which may be an empty list.

@@ -97,7 +97,7 @@ stackfile::StackReading merge_stack_of(const model::Cluster& cluster, const mode
   if (!reading.stack) return reading;
   stackfile::look_up_sizes(*reading.stack, inputs.size);
   reading.findings = stackfile::look_up_env_files(*reading.stack, inputs);
-  if (input.variables) reading.stack->dot_env = {};  // The spec names an env file.
+  if (inputs.variables || !stack.env_files.empty()) reading.stack->dot_env = {};  // An env file is named.
   return reading;
 }
 

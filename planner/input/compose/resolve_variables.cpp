@@ -55,8 +55,9 @@ bool may_use_unresolved(const Conversion& conversion, const model::StackSource& 
 model::StackInput resolve_variables(Conversion& conversion, const model::StackSource& stack,
                                     const model::InputFiles& given) {
   model::StackInput input;
-  if (stack.env_files.empty() && !given.variables && stack.as_written) return input;
-  const model::Variables winning = given.variables.value_or(model::Variables());
+  if (stack.env_files.empty() && stack.name_variable.empty() && !given.variables && stack.as_written) return input;
+  model::Variables winning = given.variables.value_or(model::Variables());
+  if (!stack.name_variable.empty()) winning[stack.name_variable] = stack.name;
   model::EnvValues values{winning};
   read_files_of_spec(conversion, stack, values, input);
   if (given.lacks_values)  // The files of the spec may have them.

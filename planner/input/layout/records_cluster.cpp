@@ -3,6 +3,7 @@
 
 #include "planner/base/catalogue/database_engines.hpp"
 #include "planner/base/catalogue/storage_drivers.hpp"
+#include "planner/base/docker/variables.hpp"
 #include "planner/input/layout/place_names.hpp"
 #include "planner/input/layout/records.hpp"
 #include "planner/input/layout/spec.hpp"
@@ -180,6 +181,8 @@ rtt_ms = 2)",
     kLinkFields};
 
 constexpr std::string_view kVariableTimes[] = {"plan", "deploy"};
+const Grammar kStackVariable{docker::is_variable_name, "the name of a variable, such as \"STACK_NAME\"",
+                             "^[A-Za-z_][A-Za-z0-9_]*$"};
 
 const Field kStackFields[] = {
     field<&StackSpec::compose>(
@@ -195,6 +198,10 @@ const Field kStackFields[] = {
                                 "Values for the variables of every stack. A stack's own env_file wins. [] says "
                                 "that a .env beside the Compose files is not meant.",
                                 {.grammar = &kNotEmpty}),
+    field<&StackSpec::name_variable>("name_variable", Shape::text,
+                                     "A variable that holds the name of each stack in its files. It wins over the "
+                                     "shell and the env files.",
+                                     {.grammar = &kStackVariable}),
     field<&StackSpec::after>("after", Shape::text_or_texts,
                              "Stacks to deploy before the one that has the name of the cluster.",
                              {.grammar = &kClusterName}),
@@ -228,6 +235,8 @@ const Field kNamedStackFields[] = {
     field<&NamedStackSpec::env_file>("env_file", Shape::text_or_texts,
                                      "Values for the variables of this stack. --env-file wins.",
                                      {.grammar = &kNotEmpty}),
+    field<&NamedStackSpec::name_variable>("name_variable", Shape::text, "As under [stack], for this stack.",
+                                          {.grammar = &kStackVariable}),
     field<&NamedStackSpec::after>("after", Shape::text_or_texts,
                                   "Stacks to deploy first, besides those whose networks this one joins.",
                                   {.grammar = &kClusterName}),

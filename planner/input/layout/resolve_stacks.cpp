@@ -39,6 +39,7 @@ model::StackSource& add_stack(Resolver& resolver, model::StackSource stack, cons
 
   const std::optional<StackSpec>& common = resolver.spec.stack;
   if (common && common->env_file) add_env_files(resolver, *common->env_file, stack);
+  if (common && common->name_variable) stack.name_variable = common->name_variable->value;
   if (own_env_files) add_env_files(resolver, *own_env_files, stack);
   if (!common || !common->variables) stack.undecided_dollars = find_undecided_dollars(services);
   stack.bases = resolver.spec.bases;
@@ -83,6 +84,7 @@ void add_named_stack(Resolver& resolver, const NamedStackSpec& spec) {
                                          .optional = spec.optional && spec.optional->value,
                                          .after = values_of(spec.after)},
                                         spec.files.empty() ? spec.compose : spec.files, spec.env_file, spec.services);
+  if (spec.name_variable) stack.name_variable = spec.name_variable->value;
   if (resolver.spec.stack && !spec.compose.empty()) add_as_configs(resolver, resolver.spec.stack->as_configs, stack);
   add_as_configs(resolver, spec.as_configs, stack);
   stack.declared = resolve_services(resolver, spec.services, stack);

@@ -111,7 +111,7 @@ struct StackSpec {
   text::SourceRange where;
   Texts compose, after, shared, as_configs;
   std::optional<TextList> env_file;
-  std::optional<Located<std::string>> variables;
+  std::optional<Located<std::string>> variables, name_variable;
 
   bool has_variables_at_deploy() const { return variables && variables->value == "deploy"; }
 };
@@ -121,6 +121,7 @@ struct NamedStackSpec {
   text::SourceRange where;
   Texts files, compose, after, as_configs;
   std::optional<TextList> env_file;
+  std::optional<Located<std::string>> name_variable;
   Flag optional;
   std::deque<ServiceSpec> services;
 };
