@@ -80,15 +80,30 @@ void require_compose_files(const std::vector<std::string>& files, Streams& strea
                 Message("{}: has no services\n  fix: name the base file first, with another -f", files.front()));
 }
 
+std::vector<std::string> with_recipe_files(const std::filesystem::path& folder, const std::vector<std::string>& files) {
+  std::vector<std::string> all = files;
+  for (const std::string& file : files)
+    for (const std::string& recipe : recipe_files_of(folder, file))
+      if (std::ranges::count(all, recipe) == 0) all.push_back(recipe);
+  return all;
+}
+
+/// A command of the project decides its Compose files. Where Compose finds them by itself, the override file is still
+/// open, because it is often for development.
 planner::init::Project found_project(const std::filesystem::path& folder,
                                      const planner::lint::ServicesByStack& running) {
-  const std::string compose_file = compose_files_in(folder).only();
-  planner::init::Project project{name_of_folder(folder),
-                                 stacks_in_folder(folder, planner::lint::SpecSearch{running}),
-                                 recipe_files_of(folder, compose_file),
-                                 override_beside(folder / compose_file).filename().string(),
-                                 {}};
-  if (!compose_file.empty()) project.compose_files.insert(project.compose_files.begin(), compose_file);
+  planner::init::Project project{"", stacks_in_folder(folder, planner::lint::SpecSearch{running}), {}, "", {}};
+  const std::optional<planner::lint::DeployLine>& line = project.found.compose.line;
+  const std::string first = line ? line->files.front() : compose_files_in(folder).only();
+  const std::filesystem::path home = std::filesystem::path(first).parent_path();
+  project.folder_name = name_of_folder(folder / home);
+  if (line && !line->has_default_files) {
+    project.compose_files = with_recipe_files(folder, line->files);
+  } else if (!first.empty()) {
+    project.compose_files = with_recipe_files(folder, {first});
+    if (const std::filesystem::path other = override_beside(folder / first); !other.empty())
+      project.override_file = (home / other.filename()).string();
+  }
   return project;
 }
 
@@ -100,7 +115,6 @@ planner::init::Project chosen_project(const std::filesystem::path& folder, const
   std::vector<std::string> chosen;
   for (const std::string& file : files) chosen.push_back(seen_from(top, file));
   planner::init::Project project{name_of_folder(home), stacks_in_folder(top, planner::lint::SpecSearch{running, chosen}), {}, "", {}};
-  project.is_chosen = true;
 
   const auto from_spec = [&](const std::string& path) { return seen_from(folder, top / path); };
   planner::lint::FoundStacks& found = project.found;
@@ -109,13 +123,13 @@ planner::init::Project chosen_project(const std::filesystem::path& folder, const
   for (auto* places : {&found.deployed_by, &found.named_by})
     for (auto& [stack, place] : *places) place = from_spec(place);
   if (!found.by_compose.empty()) found.by_compose = {from_spec(chosen.front())};
+  if (std::optional<planner::lint::DeployLine>& line = found.compose.line) {
+    line->script = from_spec(line->script);
+    for (auto* paths : {&line->files, &line->up->env_files}) std::ranges::transform(*paths, paths->begin(), from_spec);
+  }
   if (!found.stacks.empty()) return project;
 
-  std::vector<std::string>& paths = project.compose_files;
-  std::ranges::transform(chosen, std::back_inserter(paths), from_spec);
-  for (const std::string& file : chosen)
-    for (const std::string& recipe : recipe_files_of(top, file))
-      if (std::ranges::count(paths, from_spec(recipe)) == 0) paths.push_back(from_spec(recipe));
+  std::ranges::transform(with_recipe_files(top, chosen), std::back_inserter(project.compose_files), from_spec);
   return project;
 }
 
@@ -133,7 +147,7 @@ planner::init::Project project_in(const std::filesystem::path& folder, const std
   return project;
 }
 
-/// Returns the command that writes the spec at `path` again, with these files and the same other options.
+/// Returns the command that writes the spec at `path` with these files and the same other options.
 std::string command_for(const std::vector<std::string>& files, const std::string& path,
                         const InitArguments& arguments) {
   std::vector<std::string> words{"swarmplan", "init"};
@@ -148,8 +162,17 @@ std::string command_for(const std::vector<std::string>& files, const std::string
   add("--hosts", arguments.places.hosts);
   add("--places", arguments.places.file);
   if (path != kDefaultSpec) words.push_back(path);
-  const std::string command = planner::text::shell_command(words);
-  return path == "-" ? command : fmt::format("rm {} && {}", planner::text::shell_word(path), command);
+  return planner::text::shell_command(words);
+}
+
+/// Only the owner knows which of these commands runs in production.
+[[noreturn]] void ask_for_files(const std::vector<planner::lint::DeployLine>& rivals, const std::string& path,
+                                const InitArguments& arguments, Streams& streams) {
+  tell(streams, "The project starts Compose with different files:\n");
+  for (const planner::lint::DeployLine& line : rivals)
+    tell(streams, "    {}  # {}\n", command_for(line.files, path, arguments), line.place());
+  throw Error(ExitCode::bad_input, Message("no spec was written, because it is not known which files you deploy\n"
+                                           "  fix: run the command above that has them"));
 }
 
 /// `init -f` writes one stack, so one of several is changed by hand.
@@ -162,7 +185,8 @@ void tell_alternatives(const std::vector<planner::init::Alternative>& alternativ
        std::ranges::all_of(alternatives, [](const auto& each) { return each.stack.empty(); }) ? "run its command" : "follow its line");
   for (const auto& [files, stack] : std::span(alternatives).first(std::min(alternatives.size(), kMostListed)))
     if (stack.empty())
-      tell(streams, "    {}\n", command_for(files, path, arguments));
+      tell(streams, "    {}{}\n", path == "-" ? "" : "rm " + planner::text::shell_word(path) + " && ",
+           command_for(files, path, arguments));
     else
       tell(streams, "    under [stacks.{}]: files = {}\n", stack, planner::file_edits::toml_list(files));
 }
@@ -180,8 +204,10 @@ ExitCode init_spec(const InitArguments& arguments, Streams& streams) {
     swarm = planner::pipeline::open_dump(dump, name, input_files(read, {}, arguments.places));
     if (!swarm.cluster) return report_invalid(swarm.errors, {{name, dump}}, streams);
   }
-  const planner::init::FirstSpec spec =
-      planner::init::first_spec(project_in(folder, arguments.files, read, swarm.cluster ? &swarm : nullptr));
+  planner::init::Project project = project_in(folder, arguments.files, read, swarm.cluster ? &swarm : nullptr);
+  if (const planner::lint::ComposeStart& start = project.found.compose; !start.line && !start.rivals.empty())
+    ask_for_files(start.rivals, path, arguments, streams);
+  const planner::init::FirstSpec spec = planner::init::first_spec(std::move(project));
   if (path == "-") {
     print(streams, spec.text, Look::source);
   } else {

@@ -144,19 +144,18 @@ void add_stacks(const std::filesystem::path& folder, const std::vector<planner::
       arguments.swarm.stacks.push_back(stack.stack + "=" + (folder / file).lexically_normal().string());
 }
 
-}  // namespace
+std::vector<planner::lint::RuleChoice> excluded_in(const std::filesystem::path& top) {
+  return planner::lint::read_lint_settings(text_if_readable(top / "swarmplan.toml"), "").excluded;
+}
 
-planner::lint::FoundStacks stacks_in_folder(const std::filesystem::path& folder,
-                                            const std::optional<planner::lint::SpecSearch>& for_spec) {
-  const std::vector<std::string> chosen = for_spec ? for_spec->chosen : std::vector<std::string>();
-  const std::filesystem::path top = (folder / ".").lexically_normal();
-  const std::vector<planner::lint::RuleChoice> excluded =
-      planner::lint::read_lint_settings(text_if_readable(top / "swarmplan.toml"), "").excluded;
-  const FilesInFolder found = find_files(top.string());
+/// `kept` must outlive the result. Only a search for a spec reads an env file outside the folder.
+planner::lint::Repository read_repository(const std::filesystem::path& top, const FilesInFolder& found,
+                                          const std::optional<planner::lint::SpecSearch>& for_spec,
+                                          planner::text::Sources& kept) {
+  const std::vector<planner::lint::RuleChoice> excluded = excluded_in(top);
+  const auto read = [top, lookup = input_files(kept, {}, {}, bounds_of(for_spec ? "" : top.string())).read](
+                        const std::string& name) { return lookup((top / name).lexically_normal().string()); };
   std::error_code failed;
-  const auto read = [&](const std::string& name) {
-    return planner::model::FileReading{text_if_readable(top / name), ""};
-  };
   planner::lint::Repository repository{
       std::filesystem::canonical(top, failed).filename().string(), {}, {}, {}, read, for_spec};
   // A stack file that git ignores counts, because it may be the result of a template.
@@ -172,6 +171,29 @@ planner::lint::FoundStacks stacks_in_folder(const std::filesystem::path& folder,
   for (const std::filesystem::path path : found.with_commands)
     if (const std::string name = path.lexically_relative(top).string(); !planner::lint::is_excluded(excluded, name))
       repository.scripts.emplace(name, whole_text_of(path));
+  return repository;
+}
+
+}  // namespace
+
+std::vector<planner::lint::ProjectCommand> commands_in_folder(const std::filesystem::path& folder,
+                                                              const FilesInFolder& found) {
+  planner::text::Sources kept;
+  std::vector<planner::lint::ProjectCommand> commands =
+      planner::lint::find_commands(read_repository((folder / ".").lexically_normal(), found, {}, kept));
+  for (planner::lint::ProjectCommand& command : commands)
+    for (std::string& file : command.files) file = (folder / file).lexically_normal().string();
+  return commands;
+}
+
+planner::lint::FoundStacks stacks_in_folder(const std::filesystem::path& folder,
+                                            const std::optional<planner::lint::SpecSearch>& for_spec) {
+  const std::vector<std::string> chosen = for_spec ? for_spec->chosen : std::vector<std::string>();
+  const std::filesystem::path top = (folder / ".").lexically_normal();
+  const std::vector<planner::lint::RuleChoice> excluded = excluded_in(top);
+  const FilesInFolder found = find_files(top.string());
+  planner::text::Sources kept;
+  planner::lint::Repository repository = read_repository(top, found, for_spec, kept);
   for (const std::string& name : chosen) repository.yaml_files.emplace(name, text_if_readable(top / name));
 
   planner::lint::FoundStacks stacks = planner::lint::find_stacks(repository);
@@ -206,7 +228,7 @@ void tell_of_specs(const std::filesystem::path& folder, Streams& streams) {
 
 void tell_of_skipped(const planner::lint::FoundStacks& found, Streams& streams) {
   for (const auto& [why, files] : found.skipped)
-    tell(streams, "skipped {} ({})\n", planner::text::folded(files, 2), why);
+    tell(streams, "skipped {} ({})\n", planner::text::folded(files, 5), why);
   for (const std::string& sentence : found.notes) tell(streams, "{}\n", sentence);
 }
 

@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "cli/commands.hpp"
+#include "cli/lint_steps.hpp"
 #include "planner/commands/lint/find_stacks.hpp"
 
 namespace cli {
@@ -10,6 +11,10 @@ namespace cli {
 /// The paths of the result begin in `folder`. It honours `exclude` in the folder's swarmplan.toml.
 planner::lint::FoundStacks stacks_in_folder(const std::filesystem::path& folder,
                                             const std::optional<planner::lint::SpecSearch>& for_spec = {});
+
+/// Returns the commands of the project, with paths that begin in the working folder. `found` is the folder's content.
+std::vector<planner::lint::ProjectCommand> commands_in_folder(const std::filesystem::path& folder,
+                                                              const FilesInFolder& found);
 
 /// Returns the stacks of each folder, with paths that begin in the working folder.
 std::vector<std::vector<planner::lint::StackFiles>> stacks_of_folders(const std::vector<std::string>& folders);

@@ -13,7 +13,6 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/base/toml_text/print_toml.hpp"
 #include "planner/base/yaml/yaml_tree.hpp"
-#include "planner/commands/init/env_files.hpp"
 #include "planner/input/compose/given_variables.hpp"
 #include "planner/input/stackfile/data_folder.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
@@ -58,22 +57,7 @@ std::vector<std::string> folders_without_volume(const model::Service& service, c
   return paths;
 }
 
-model::Variables variables_of_project(const model::FileLookup& read, const std::string& path = ".env") {
-  model::EnvValues values;
-  compose::add_variables(read(path).text.value_or(""), values);
-  return std::move(values.known);
-}
-
 }  // namespace
-
-std::vector<std::string> chosen_compose_files(const model::FileLookup& read) {
-  std::vector<std::string> files;
-  for (const std::string& file : docker::split_template(variables_of_project(read)["COMPOSE_FILE"], ':')) {
-    if (file.empty() || !read(file).text || stackfile::name_has_word(file, stackfile::kOtherEnvironments)) return {};
-    files.push_back(text::path_from("", file));
-  }
-  return files;
-}
 
 std::set<std::string> services_with_data_in(const std::string& path, const rules::Facts& facts,
                                             const model::FileLookup& read) {
@@ -93,10 +77,26 @@ std::set<std::string> services_with_data_in(const std::string& path, const rules
   return names;
 }
 
-std::string compose_project_name(const std::vector<std::string>& files, const std::string& folder,
-                                 const model::FileLookup& read) {
+std::map<std::string, std::string> services_with_profiles(const std::vector<std::string>& files,
+                                                          const std::vector<std::string>& profiles,
+                                                          const model::FileLookup& read) {
+  std::map<std::string, std::string> services;
+  for (const std::string& path : files)
+    if (const auto file = stackfile::read_stack_file(read(path).text.value_or(""), path).stack)
+      for (const yaml::YamlField& service : stackfile::written_services(*file))
+        if (const yaml::YamlValue* own = service.value.get("profiles"))
+          for (const yaml::YamlValue& profile : own->items)
+            if (std::ranges::count(profiles, profile.text) + std::ranges::count(profiles, "*") > 0)
+              services.emplace(service.key, profile.text);
+  return services;
+}
+
+std::string compose_project_name(const std::vector<std::string>& files, const std::vector<std::string>& env_files,
+                                 const std::string& folder, const model::FileLookup& read) {
   std::string written = folder;
-  model::Variables values = variables_of_project(read, env_file_of_project(files, read));
+  model::EnvValues from_files;
+  for (const std::string& file : env_files) compose::add_variables(read(file).text.value_or(""), from_files);
+  model::Variables& values = from_files.known;
   for (const std::string& file : files)
     if (const std::optional<yaml::YamlValue> root = yaml::read_yaml(read(file).text.value_or(""), file).root)
       if (const yaml::YamlValue* name = root->get("name"))

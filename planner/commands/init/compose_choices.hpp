@@ -11,9 +11,14 @@
 
 namespace planner::init {
 
-/// Returns the name of the Compose project: from .env, from the key `name` of the files, or else from the folder.
-std::string compose_project_name(const std::vector<std::string>& files, const std::string& folder,
-                                 const model::FileLookup& read);
+/// Returns the name of the Compose project: from the env files, the key `name` of the files, or else the folder.
+std::string compose_project_name(const std::vector<std::string>& files, const std::vector<std::string>& env_files,
+                                 const std::string& folder, const model::FileLookup& read);
+
+/// Maps each service that has one of these profiles to the first such profile.
+std::map<std::string, std::string> services_with_profiles(const std::vector<std::string>& files,
+                                                          const std::vector<std::string>& profiles,
+                                                          const model::FileLookup& read);
 
 /// Maps the name of a service to lines for its table in the spec.
 using ServiceLines = std::map<std::string, std::string>;
@@ -47,9 +52,6 @@ struct WrittenPins {
 
 /// Adds a pin for each set of local data. Both texts are empty if there is none.
 WrittenPins add_pins(const rules::Facts& facts, const NodesOfServices& running, ServiceLines& lines);
-
-/// Returns the files that COMPOSE_FILE names in .env, if they all exist and none is for development.
-std::vector<std::string> chosen_compose_files(const model::FileLookup& read);
 
 /// Returns the known products whose data folder gets a mount from this override file.
 std::set<std::string> services_with_data_in(const std::string& path, const rules::Facts& facts,

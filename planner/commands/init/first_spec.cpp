@@ -78,21 +78,16 @@ class SpecWriter {
   }
 
   FirstSpec write() {
-    if (std::vector<std::string> chosen = chosen_compose_files(read_); !chosen.empty() && !project_.is_chosen) {
-      project_.compose_files = std::move(chosen);
-      project_.override_file.clear();
-      spec_.notes.emplace_back(
-          "COMPOSE_FILE in .env names the Compose files. Check that they are those for production.");
-    }
     if (found_.stacks.size() == 1 && needs_conversion(found_.stacks.front())) {
       project_.compose_files = found_.stacks.front().files;
+      name_variable_line_ = name_variable_line(found_.stacks.front().stack);
+      if (found_.compose.line && found_.compose.line->files != project_.compose_files) found_.compose = {};
       if (found_.named_by.contains(found_.stacks.front().stack)) deployed_name_ = found_.stacks.front().stack;
       if (found_.by_compose.contains(project_.compose_files.front()))
         env_lines_ = env_file_lines(found_.stacks.front(), found_, read_);
       found_.stacks.clear();
     }
-    const bool converts = !project_.compose_files.empty() && (found_.stacks.empty() || is_side_stack());
-    if (converts)
+    if (!project_.compose_files.empty() && (found_.stacks.empty() || is_side_stack()))
       convert_compose_file();
     else if (found_.stacks.empty() && project_.swarm == nullptr && !found_.has_skipped_services)
       return {reference::sample_spec(),
@@ -101,7 +96,7 @@ class SpecWriter {
               {"The service web is only a sample, because no Compose file or stack file was found."}};
     else
       list_stacks();
-    add_alternatives(converts ? project_.compose_files : std::vector<std::string>());
+    add_alternatives();
     tell_of_stops();
     spec_.text = parts_.text();
     spec_.left_out = std::move(found_);
@@ -110,25 +105,22 @@ class SpecWriter {
 
  private:
   /// Files that compete with no stack count only if the spec is a guess. If it has several stacks, they must be more
-  /// than a base and its addition. Files that Docker would refuse are left out, unless the spec is no better.
-  void add_alternatives(const std::vector<std::string>& converted) {
-    constexpr std::size_t kMostTried = 40;
-    const bool has_errors = !found_.choices.empty() && count_refusals(parts_, project_.inputs) > 0;
+  /// than a base and its addition.
+  void add_alternatives() {
     const bool has_several = found_.stacks.size() > 1;
-    std::set<std::vector<std::string>> seen{converted};
     std::map<std::string, std::string> stack_of;
-    for (const lint::StackFiles& stack : found_.stacks) {
-      seen.insert(stack.files);
-      stack_of[stack.files.front()] = stack.stack;
-    }
+    for (const lint::StackFiles& stack : found_.stacks) stack_of[stack.files.front()] = stack.stack;
     for (const auto& [files, rival] : found_.choices) {
       const bool replaces_one = has_several && stack_of.contains(rival);
       const bool replaces_all =
           rival.empty() ? found_.deployed_by.empty() && (!has_several || files.size() > 2) : !has_several;
-      if ((replaces_one || replaces_all) && seen.insert(files).second &&
-          (has_errors || seen.size() > kMostTried || !is_refused(files, "files") || !is_refused(files, "compose")))
+      if ((replaces_one || replaces_all) && std::ranges::count(spec_.alternatives, files, &Alternative::files) == 0)
         spec_.alternatives.push_back({files, replaces_one ? stack_of.at(rival) : ""});
     }
+    if (found_.stacks.empty())
+      for (const lint::DeployLine& rival : found_.compose.rivals) spec_.alternatives.push_back({rival.files, ""});
+    if (!found_.skipped.empty() && spec_.alternatives.empty() && found_.deployed_by.empty() && !has_several)
+      spec_.notes.emplace_back("To use other files, remove the spec, and run swarmplan init with -f before each file.");
   }
 
   /// Returns true if the only stack file is a guess in another folder, and has none of the Compose file's services.
@@ -161,38 +153,20 @@ class SpecWriter {
     return count_refusals(trial, project_.inputs) > 0;
   }
 
-  /// Two stacks that publish one port cannot both run. A guess gives way to a stack that a line deploys.
-  void skip_guesses_that_clash() {
-    SpecParts trial{.nodes = nodes_of_new_swarm(true)};
-    for (const lint::StackFiles& stack : found_.stacks) trial.stacks += table_of(stack);
-    const pipeline::Opened opened = pipeline::open_layout(trial.text(), "cluster.toml", project_.inputs);
-    if (!opened.cluster) return;
-    std::set<std::pair<int, std::string>> taken;
-    std::set<std::string> clashing;
-    for (const bool is_deployed : {true, false})
-      for (const model::Service& service : opened.cluster->services)
-        for (const model::PortMapping& port : service.ports) {
-          if (found_.deployed_by.contains(service.stack) != is_deployed || !port.published || port.is_host()) continue;
-          if (is_deployed) taken.emplace(*port.published, *port.protocol);
-          if (!is_deployed && taken.contains({*port.published, *port.protocol})) clashing.insert(service.stack);
-        }
-    std::erase_if(found_.stacks, [&](const lint::StackFiles& stack) {
-      if (!clashing.contains(stack.stack)) return false;
-      std::vector<std::string>& files = found_.skipped["not used: a deployed stack publishes the same port"];
-      files.insert(files.end(), stack.files.begin(), stack.files.end());
-      return true;
-    });
+  std::string name_variable_line(const std::string& stack) const {
+    const auto variable = found_.name_variables.find(stack);
+    if (variable == found_.name_variables.end()) return "";
+    return fmt::format("name_variable = \"{}\"  # The files get the name of the stack from it.\n", variable->second);
   }
 
   std::string table_of(const lint::StackFiles& stack) const {
     const bool converts = found_.by_compose.contains(stack.files.front()) && needs_conversion(stack);
-    return fmt::format("[stacks.{}]  # {}\n{} = {}\n{}\n", stack.stack, origin_comment(found_, stack.stack),
-                       converts ? "compose" : "files", one_or_list(stack.files), env_file_lines(stack, found_, read_));
+    return fmt::format("[stacks.{}]  # {}\n{} = {}\n{}{}\n", stack.stack, origin_comment(found_, stack.stack),
+                       converts ? "compose" : "files", one_or_list(stack.files), name_variable_line(stack.stack),
+                       env_file_lines(stack, found_, read_));
   }
 
   void list_stacks() {
-    const bool has_both = !found_.deployed_by.empty() && found_.deployed_by.size() < found_.stacks.size();
-    if (has_both && project_.swarm == nullptr) skip_guesses_that_clash();
     parts_.stacks = fmt::format(
         "[stack]\n{}# shared = \"/mnt/shared\"  # if all nodes mount network storage there\n\n"
         "# Each name must be the one that `docker stack ls` shows. Under another name, a stack starts with empty "
@@ -222,8 +196,10 @@ class SpecWriter {
   void write_compose_table(const std::vector<std::string>& as_configs) {
     const std::string env_file =
         env_lines_.value_or(env_file_line(env_file_of_project(project_.compose_files, read_), read_));
-    parts_.stacks = fmt::format("[stack]\ncompose = {}\n{}{}", file_edits::toml_list(project_.compose_files), env_file,
-                                kVariablesAtDeploy);
+    const std::optional<lint::DeployLine>& line = found_.compose.line;
+    const std::string origin = line && !line->has_default_files ? "  # as in " + text::visible_text(line->place()) : "";
+    parts_.stacks = fmt::format("[stack]\ncompose = {}{}\n{}{}{}", file_edits::toml_list(project_.compose_files),
+                                origin, name_variable_line_, env_file, kVariablesAtDeploy);
     if (!as_configs.empty())
       parts_.stacks += fmt::format(
           "# These files travel with the stack, so no node needs them. Remove any that a service writes to.\n"
@@ -273,7 +249,12 @@ class SpecWriter {
       parts_.name = fmt::format("name = \"{}\"  # {}\n", deployed_name_, origin_comment(found_, deployed_name_));
       return;
     }
-    const std::string project = compose_project_name(project_.compose_files, project_.folder_name, read_);
+    const std::optional<lint::DeployLine>& line = found_.compose.line;
+    std::vector<std::string> env_files{env_file_of_project(project_.compose_files, read_)};
+    if (line && !line->up->env_files.empty()) env_files = line->up->env_files;
+    const std::string project = line && !line->stack.empty() ? line->stack
+                                                             : compose_project_name(project_.compose_files, env_files,
+                                                                                    project_.folder_name, read_);
     const pipeline::Assessed assessed = assess_parts(parts_, project_.inputs);
     const std::string name =
         stack_name_for(project.empty() ? "app" : project, assessed.report ? &assessed.report->facts : nullptr);
@@ -350,12 +331,27 @@ class SpecWriter {
     if (!pins.note.empty()) spec_.notes.push_back(std::move(pins.note));
   }
 
+  /// A service with a profile runs if the spec names it.
+  void take_options_of_command() {
+    if (!found_.compose.line) return;
+    const lint::DeployLine& line = *found_.compose.line;
+    const std::string place = text::visible_text(line.place());
+    if (!line.has_default_files)
+      spec_.notes.push_back(
+          fmt::format("{} names the Compose files. Check that they are those for production.", place));
+    if (!line.up->env_files.empty()) env_lines_ = fmt::format("env_file = {}\n", one_or_list(line.up->env_files));
+    for (const auto& [service, profile] : services_with_profiles(project_.compose_files, line.up->profiles, read_))
+      parts_.services[service] +=
+          fmt::format("# It runs, because {} chooses the profile {}.\n", place, text::visible_text(profile));
+  }
+
   void convert_compose_file() {
     const bool needs_managers = std::ranges::any_of(project_.compose_files, [&](const std::string& file) {
       return pipeline::needs_active_managers(file, read_(file).text.value_or(""));
     });
     if (project_.swarm == nullptr) parts_.nodes = nodes_of_new_swarm(needs_managers);
     parts_.name = "name = \"a\"\n";
+    take_options_of_command();
     settle_override();
     write_compose_table({});
     name_stack();
@@ -383,6 +379,7 @@ class SpecWriter {
   const model::FileLookup& read_;
   std::string deployed_name_;             // of a file that is converted although a line deploys it
   std::optional<std::string> env_lines_;  // for the env file that such a line gives to Compose
+  std::string name_variable_line_;
   SpecParts parts_;
   FirstSpec spec_;
 };

@@ -18,7 +18,6 @@ struct Project {
   std::string override_file;               // Compose would add this file by itself.
   model::InputFiles inputs;
   const pipeline::Opened* swarm = nullptr;  // the running Swarm, with --live
-  bool is_chosen = false;                   // The user has named the files, so no others are looked for.
 };
 
 /// The spec could have these files instead.

@@ -73,6 +73,8 @@ class Renamer {
     else
       renamed.named_by[name] = kNamedBySwarm;
     if (found_.deployed_by.contains(stack.stack)) renamed.deployed_by.emplace(name, found_.deployed_by.at(stack.stack));
+    if (const auto variable = found_.name_variables.find(stack.stack); variable != found_.name_variables.end())
+      renamed.name_variables.emplace(name, variable->second);
     renamed.services[name].insert(services.begin(), services.end());
     std::ranges::copy(stack.files, std::back_inserter(files[name]));
   }
@@ -149,6 +151,7 @@ std::vector<std::string> take_running_names(const live::Dump& dump, const model:
   found.services = std::move(renamer.renamed.services);
   found.deployed_by = std::move(renamer.renamed.deployed_by);
   found.named_by = std::move(renamer.renamed.named_by);
+  found.name_variables = std::move(renamer.renamed.name_variables);
   return std::move(renamer.doubts);
 }
 

@@ -25,11 +25,6 @@ auto rank_of_line(const DeployLine& line) {
                     line.stack.empty());
 }
 
-std::string what_line_deploys(const std::string& place, const std::vector<std::string>& files,
-                              const std::string& stack) {
-  return fmt::format("{} deploys {}{}", place, text::enumerate(files), stack.empty() ? "" : " as " + stack);
-}
-
 class LineList {
  public:
   LineList(const std::map<std::string, std::set<std::string>>& services, std::vector<std::string>& disagreements)
@@ -46,23 +41,17 @@ class LineList {
       if (const auto other = by_file_.find(file); other != by_file_.end()) rival = other->second;
     }
     if (rival && !shares_only_base(line, agreed[*rival])) return settle(line, services, *rival);
-    if (rival) note_both(agreed[*rival], line);
-    agreed.push_back({line.stack, {}, {}, line.place(), line.place_of_name()});
+    agreed.push_back({line.stack, {}, {}, line.place(), line.place_of_name(), "", rival.has_value()});
     extend(agreed.size() - 1, line, services);
   }
 
   std::vector<AgreedLine> agreed;
 
  private:
-  /// One script may deploy a base with different additions as different stacks.
+  /// Scripts may deploy a base with different additions as different stacks.
   bool shares_only_base(const DeployLine& line, const AgreedLine& first) const {
-    const bool is_other_environment =
-        std::get<0>(rank_of_line(line)) ||
-        stackfile::name_has_word(first.stack + " " + stackfile::stem_of(first.files.back()),
-                                 stackfile::kProductionWords);
-    return !line.stack.empty() && !first.stack.empty() && !by_name_.contains(line.stack) && !is_other_environment &&
-           !line.is_in_manual() && first.place.starts_with(line.script + ":") && first.files.size() > 1 &&
-           std::ranges::count(first.files, line.files.back()) == 0;
+    return !line.stack.empty() && !first.stack.empty() && !by_name_.contains(line.stack) && !line.is_in_manual() &&
+           first.files.size() > 1 && std::ranges::count(first.files, line.files.back()) == 0;
   }
 
   void note_both(const AgreedLine& first, const DeployLine& line) {
@@ -73,7 +62,7 @@ class LineList {
 
   void extend(std::size_t index, const DeployLine& line, const std::set<std::string>& services) {
     if (!line.stack.empty()) by_name_.emplace(line.stack, index);
-    agreed[index].is_rendered = agreed[index].is_rendered || line.is_rendered;
+    if (agreed[index].name_variable.empty()) agreed[index].name_variable = line.name_variable;
     agreed[index].services.insert(services.begin(), services.end());
     for (const std::string& file : line.files) {
       if (std::ranges::count(agreed[index].files, file) == 0) agreed[index].files.push_back(file);
@@ -112,10 +101,17 @@ class LineList {
 
 }  // namespace
 
+std::string what_line_deploys(const std::string& place, const std::vector<std::string>& files,
+                              const std::string& stack) {
+  return fmt::format("{} deploys {}{}", place, text::enumerate(files), stack.empty() ? "" : " as " + stack);
+}
+
+void sort_by_rank(std::vector<DeployLine>& lines) { std::ranges::stable_sort(lines, {}, rank_of_line); }
+
 std::vector<AgreedLine> agreed_lines(std::vector<DeployLine> lines,
                                      const std::map<std::string, std::set<std::string>>& services,
                                      std::vector<std::string>& disagreements) {
-  std::ranges::stable_sort(lines, {}, rank_of_line);
+  sort_by_rank(lines);
   LineList list(services, disagreements);
   for (const DeployLine& line : lines) list.add(line);
   return std::move(list.agreed);

@@ -14,12 +14,20 @@ struct AgreedLine {
   std::vector<std::string> files;
   std::set<std::string> services;
   std::string place, place_of_name;                   // The second is empty if the name is a guess.
-  bool is_rendered = false;                           // as in DeployLine
+  std::string name_variable = {};                     // as in DeployLine
+  bool is_variant = false;                            // It has the same base as an earlier stack.
   std::vector<std::vector<std::string>> rivals = {};  // These are the files of the lines that lost against this one.
 };
 
-/// `services` maps each file to the keys of its services. A script wins over a manual, and production over another
-/// environment. Each line that loses adds a sentence to `disagreements`.
+/// Returns "Makefile:3 deploys a.yml as shop".
+std::string what_line_deploys(const std::string& place, const std::vector<std::string>& files,
+                              const std::string& stack);
+
+/// Production comes before another environment, and a script before a manual.
+void sort_by_rank(std::vector<DeployLine>& lines);
+
+/// `services` maps each file to the keys of its services. The line of higher rank wins, and each line that loses adds a
+/// sentence to `disagreements`.
 std::vector<AgreedLine> agreed_lines(std::vector<DeployLine> lines,
                                      const std::map<std::string, std::set<std::string>>& services,
                                      std::vector<std::string>& disagreements);

@@ -3,35 +3,24 @@
 #include <algorithm>
 #include <array>
 #include <iterator>
-#include <map>
-#include <sstream>
 #include <utility>
 
 #include "planner/base/docker/template.hpp"
+#include "planner/base/docker/variables.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/commands/lint/rendered_files.hpp"
+#include "planner/commands/lint/script_paths.hpp"
 #include "planner/commands/lint/script_text.hpp"
-#include "planner/commands/pipeline/start_project.hpp"
+#include "planner/input/compose/given_variables.hpp"
 #include "planner/input/layout/place_names.hpp"
-#include "planner/input/stackfile/stack_names.hpp"
 
 namespace planner::lint {
 namespace {
 
-/// Returns the words up to the end of a command, without their quotes.
-std::vector<std::string> words_of_command(std::string command) {
-  command.resize(std::min({command.find_first_of(";&|<>`)#"), command.find(" 1>"), command.find(" 2>"),
-                           command.find("\","), command.size()}));
-  std::erase_if(command, [](char letter) { return letter == '"' || letter == '\''; });
-  std::vector<std::string> words;
-  std::istringstream input(command);
-  for (std::string word; input >> word;) words.push_back(word);
-  return words;
-}
-
-DeployLine read_deploy_options(const std::vector<std::string>& words) {
+/// The name of the result is as written, and may be an unknown value.
+DeployLine read_deploy_options(std::span<const std::string> words) {
   DeployLine line;
   std::vector<std::string> names;
   for (std::size_t i = 0; i < words.size(); ++i) {
@@ -46,8 +35,9 @@ DeployLine read_deploy_options(const std::vector<std::string>& words) {
     else if (!option.starts_with('-'))
       names.push_back(words[i]);
   }
-  if (names.size() > 1) std::erase(names, "?");  // A variable may hold further options.
-  if (names.size() == 1 && layout::is_cluster_name(names.front())) line.stack = names.front();
+  // A variable may hold further options.
+  if (names.size() > 1) std::erase_if(names, [](const std::string& name) { return name.starts_with('?'); });
+  if (names.size() == 1) line.stack = names.front();
   return line;
 }
 
@@ -62,7 +52,7 @@ bool runs_command(const std::string& before, bool in_manual) {
   const std::vector<std::string> words = words_of_command(before.substr(before.find_last_of(";&|`(") + 1));
   const auto prints = [](const std::string& word) { return text::is_listed(word, " echo @echo printf Write-Host "); };
   const auto is_prose = [](const std::string& word) {
-    return !text::is_listed(word, " ? docker env sudo ") && word.find_first_of("=?") == std::string::npos;
+    return !text::is_listed(word, " docker env sudo ") && word.find_first_of("=?") == std::string::npos;
   };
   return std::ranges::none_of(words, prints) && !(in_manual && std::ranges::any_of(words, is_prose));
 }
@@ -77,106 +67,160 @@ std::set<std::string> defaults_in(const std::string& script) {
   return defaults;
 }
 
-/// Follows `cd`, `pushd` and the key `working-directory` of a CI step.
-class EnteredFolder {
- public:
-  EnteredFolder(const std::string& script, const text::Sources& yaml_files)
-      : yaml_files_(yaml_files),
-        beside_(text::folder_of(script)),
-        lasts_one_line_(stackfile::name_has_word(script, " makefile justfile mk ")) {}
-
-  /// Returns the folder in which a command runs that follows this start of a line. An earlier change may have been in a
-  /// function or in another job, so it counts only if both lead to a folder with YAML files.
-  std::string after(const std::string& start) {
-    if (start.starts_with(" - name:") || start.starts_with(" - run:") || start.starts_with(" ```") ||
-        start.starts_with(" popd") || start.starts_with(" cd -"))
-      folder_.clear();
-    for (const char* command : {"cd ", "pushd ", "working-directory: "}) {
-      const std::size_t at = start.rfind(command);
-      if (at == std::string::npos || text::is_ascii_alnum(start[at - 1])) continue;
-      const std::vector<std::string> words = words_of_command(start.substr(at));
-      if (words.size() != 2) continue;
-      std::string entered = words.back() + "/";
-      if (entered.starts_with("..") || has_files(folder_ + entered)) entered = text::path_from(folder_, entered) + "/";
-      if (!lasts_one_line_ && start.find('(') > at) folder_ = entered;
-      return entered;
+/// Returns the position before the next `stack deploy`, or before the next `docker compose` that is followed by `up`.
+std::size_t next_command(const std::string& text, std::size_t from) {
+  std::size_t first = std::min(text.find(" stack deploy ", from), text.find(" stack up ", from));
+  for (const char* program : {"docker compose ", "docker-compose ", " compose "})
+    for (std::size_t at = text.find(program, from); at < first; at = text.find(program, at + 1)) {
+      const std::size_t docker = text.rfind("docker", at);  // Its options may stand between the two words.
+      if (docker == std::string::npos || docker < from || text.find_first_of(";&|`", docker) < at) continue;
+      const std::vector<std::string> words = words_of_command(text.substr(text.find("compose ", at)));
+      if (read_compose_command(std::span(words).subspan(1)).verb == "up") first = docker;
     }
-    return folder_;
-  }
-
- private:
-  bool has_files(const std::string& folder) const {
-    return std::ranges::any_of(std::array{beside_, std::string()}, [&](const std::string& start) {
-      const std::string path = text::path_from(start, folder) + "/";
-      const auto next = yaml_files_.lower_bound(path);
-      return next != yaml_files_.end() && next->first.starts_with(path);
-    });
-  }
-
-  const text::Sources& yaml_files_;
-  std::string beside_;
-  bool lasts_one_line_;
-  std::string folder_;
-};
+  return first;
+}
 
 class LineFinder {
  public:
-  LineFinder(const text::Sources& yaml_files, bool follows_compose)
-      : yaml_files_(yaml_files), follows_compose_(follows_compose) {
-    for (const auto& [path, text] : yaml_files)
-      for (std::size_t slash = path.find('/'); slash != std::string::npos; slash = path.find('/', slash + 1))
-        by_ending_.emplace(path.substr(slash + 1), path);
-  }
+  LineFinder(const text::Sources& yaml_files, const model::FileLookup& read, bool follows_compose)
+      : yaml_files_(yaml_files), read_(read), follows_compose_(follows_compose), paths_(yaml_files) {}
 
-  void search(const std::string& script, const std::string& content, std::vector<DeployLine>& found) const {
-    if (content.find("stack ") == std::string::npos) return;
-    const std::set<std::string> doubtful =
-        env_files_named_in(content).empty() ? std::set<std::string>() : defaults_in(content);
-    EnteredFolder entered(script, yaml_files_);
-    const std::vector<ScriptLine> lines = expanded_lines(content);
-    const bool may_render =
-        content.find(" config") != std::string::npos || content.find(" convert") != std::string::npos;
-    RenderedFiles rendered;
+  void search(const std::string& script, const std::string& content) {
+    const auto has = [&](const char* word) { return content.find(word) != std::string::npos; };
+    if (!has("stack ") && !(has("compose") && has("docker") && has(" up"))) return;
+    const std::set<std::string> env_files = env_files_named_in(content);
+    const std::set<std::string> doubtful = env_files.empty() ? std::set<std::string>() : defaults_in(content);
+    const std::vector<ScriptLine> lines = expanded_lines(script, content, agreed_values(script, env_files));
+    const bool may_render = has(" config") || has(" convert");
+    paths_.begin_script(script);
+    rendered_ = {};
     for (const ScriptLine& each : lines)  // A makefile may write a file further down than it deploys it.
-      if (may_render) rendered.follow(each.text);
+      if (may_render) rendered_.follow(each.text);
     for (const ScriptLine& each : lines) {
       const std::string text = without_process_substitution(" " + each.text);
-      std::string folder;
+      paths_.begin_line();
       for (std::size_t begin = 0, command = 0;; begin = command) {
-        command = std::min(text.find(" stack deploy ", begin + 1), text.find(" stack up ", begin + 1));
-        if (const std::string next = entered.after(text.substr(begin, command - begin)); !next.empty()) folder = next;
-        if (may_render) rendered.follow(text.substr(begin, command - begin));
-        if (command == std::string::npos || !runs_command(text.substr(0, command), script.ends_with(".md"))) break;
-        DeployLine& line = found.emplace_back(read_line(text.substr(command), script, folder, rendered));
-        line.line = each.number;
-        line.is_name_certain = !doubtful.contains(line.stack);
+        command = next_command(text, begin + 1);
+        paths_.follow(text.substr(begin, command - begin));
+        if (may_render) rendered_.follow(text.substr(begin, command - begin));
+        if (command == std::string::npos) break;
+        if (!runs_command(text.substr(0, command), script.ends_with(".md"))) continue;
+        add_line(script, each, text.substr(command));
+        found.back().is_name_certain = !doubtful.contains(found.back().stack);
       }
     }
   }
 
+  /// Whoever has set COMPOSE_FILE in .env runs Compose with those files.
+  void search_dot_env() {
+    if (!values_in(".env").contains("COMPOSE_FILE")) return;
+    const std::string content = read_(".env").text.value_or("");
+    const auto number = std::ranges::count(content.substr(0, content.rfind("COMPOSE_FILE=")), '\n') + 1;
+    paths_.begin_script(".env");
+    add_line(".env", {static_cast<int>(number), ""}, "docker compose up");
+  }
+
+  std::vector<DeployLine> found;
+
  private:
-  DeployLine read_line(const std::string& command, const std::string& script, const std::string& folder,
-                       const RenderedFiles& rendered) const {
-    const std::vector<std::string> words = words_of_command(command);
-    DeployLine line = read_deploy_options({words.begin() + 2, words.end()});
+  model::Variables values_in(const std::string& env_file) const {
+    model::EnvValues values;
+    if (read_) compose::add_variables(read_(env_file).text.value_or(""), values);
+    return std::move(values.known);
+  }
+
+  /// Returns the values without spaces on which the env files of a script agree.
+  model::Variables agreed_values(const std::string& script, const std::set<std::string>& env_files) const {
+    model::Variables agreed;
+    for (const std::string& file : env_files) {
+      model::Variables values = values_in(text::path_from(text::folder_of(script), file));
+      for (const auto& [name, value] : values.empty() ? values_in(file) : values)
+        if (std::string& known = agreed.emplace(name, value).first->second;
+            known != value || value.empty() || value.find_first_of(" \n") != std::string::npos)
+          known = "?" + name;
+    }
+    return agreed;
+  }
+
+  void add_line(const std::string& script, const ScriptLine& source, const std::string& command) {
+    const bool is_up = command.starts_with("docker");
+    const std::vector<std::string> words = words_of_command(command.substr(is_up ? command.find("compose ") : 0));
+    DeployLine line = is_up ? read_up(std::span(words).subspan(1), source.environment)
+                            : read_deploy_options(std::span(words).subspan(2));
+    DeployLine of_sources = with_found_files(with_sources(line, source.environment));
+    line = of_sources.files.empty() ? with_found_files(std::move(line)) : std::move(of_sources);
     line.script = script;
-    if (line.is_in_manual() && is_placeholder(line.stack)) line.stack.clear();
-    DeployLine of_sources = with_found_files(with_sources(line, folder, rendered), folder);
-    return of_sources.files.empty() ? with_found_files(std::move(line), folder) : of_sources;
+    line.line = source.number;
+    line.section = source.section;
+    if (line.up && !line.files.empty()) locate_env_files(line);
+    for (const auto& [name, value] : source.environment)
+      if (!is_up && value == line.stack && !value.empty() && uses_variable(line.files, name)) line.name_variable = name;
+    if (!layout::is_cluster_name(line.stack) || (line.is_in_manual() && is_placeholder(line.stack))) line.stack.clear();
+    found.push_back(std::move(line));
+  }
+
+  DeployLine read_up(std::span<const std::string> words, model::Variables environment) const {
+    DeployLine line{.script = {}, .by_compose = true, .up = read_compose_command(words)};
+    ComposeCommand& up = *line.up;
+    if (up.project.empty()) up.project = environment["COMPOSE_PROJECT_NAME"];
+    if (const std::string& listed = environment["COMPOSE_PROFILES"]; up.profiles.empty() && !listed.empty())
+      up.profiles = docker::split_template(listed, ',');
+    line.stack = up.project;
+    line.files = up.files;
+    if (line.files.empty()) add_files_without_option(environment, up.env_files, line);
+    return line;
+  }
+
+  /// Without -f, Compose reads the files of COMPOSE_FILE, or else its default files.
+  void add_files_without_option(const model::Variables& environment, const std::vector<std::string>& env_files,
+                                DeployLine& line) const {
+    for (const std::string& folder : paths_.working_folders()) {
+      model::Variables values = values_in(text::path_from(folder, env_files.empty() ? ".env" : env_files.back()));
+      const std::string listed =
+          environment.contains("COMPOSE_FILE") ? environment.at("COMPOSE_FILE") : values["COMPOSE_FILE"];
+      const std::vector<std::string> files =
+          listed.empty() ? paths_.default_files(folder) : docker::split_template(listed, ':');
+      if (files.empty()) continue;
+      std::ranges::copy(files, std::back_inserter(line.files));
+      line.has_default_files = listed.empty();
+      return;
+    }
+    line.files.emplace_back("?");
+  }
+
+  /// An env file is seldom committed, so its path begins in the folder in which the first Compose file was found.
+  void locate_env_files(DeployLine& line) const {
+    const std::string first = line.up->files.empty() ? "" : text::path_from("", line.up->files.front());
+    const std::string& path = line.files.front();
+    const std::string folder =
+        !first.empty() && path.ends_with(first) ? path.substr(0, path.size() - first.size()) : text::folder_of(path);
+    for (std::string& file : line.up->env_files) file = text::path_from(folder, file);
+    std::erase_if(line.up->env_files, [](const std::string& file) {
+      return file.find_first_of("?~") != std::string::npos || file.starts_with('/');
+    });
+  }
+
+  bool uses_variable(const std::vector<std::string>& files, const std::string& name) const {
+    for (const std::string& file : files)
+      for (const std::string& use : {"$" + name, "${" + name}) {
+        const std::string& text = yaml_files_.at(file);
+        for (std::size_t at = text.find(use); at != std::string::npos; at = text.find(use, at + 1))
+          if (!docker::in_variable(text[at + use.size()])) return docker::is_variable_name(name);
+      }
+    return false;
   }
 
   /// Replaces each file that a `config` command has written with the files that it has read.
-  DeployLine with_sources(DeployLine line, const std::string& folder, const RenderedFiles& rendered) const {
-    const std::string beside = text::folder_of(line.script);
+  DeployLine with_sources(DeployLine line, const model::Variables& environment) const {
     for (const std::string& file : std::exchange(line.files, {})) {
-      const std::string exact = exact_file(file, beside, folder);
-      const Rendering* source = rendered.source_of(file, exact.empty());
+      const std::string exact = paths_.exact_file(file);
+      const Rendering* source = rendered_.source_of(file, exact.empty());
       if (source == nullptr || (source->by_compose && !follows_compose_)) {
         line.files.push_back(file);
         continue;
       }
-      std::ranges::copy(source->files.empty() ? default_files(beside, folder) : source->files,
-                        std::back_inserter(line.files));
+      std::ranges::copy(source->files, std::back_inserter(line.files));
+      if (source->files.empty()) add_files_without_option(environment, {}, line);
       line.is_rendered = true;
       line.by_compose = source->by_compose;
       line.outputs.push_back(exact);
@@ -184,25 +228,11 @@ class LineFinder {
     return line;
   }
 
-  /// Returns the names of the files that Compose reads without -f.
-  std::vector<std::string> default_files(const std::string& beside, const std::string& entered) const {
-    for (const std::string_view name : pipeline::compose_file_names()) {
-      const std::string path = exact_file(std::string(name), beside, entered);
-      if (path.empty()) continue;
-      for (const char* ending : {".override.yml", ".override.yaml"})
-        if (const std::string other = stackfile::stem_of(name) + ending;
-            yaml_files_.contains(text::folder_of(path) + other))
-          return {std::string(name), other};
-      return {std::string(name)};
-    }
-    return {"?"};
-  }
-
-  DeployLine with_found_files(DeployLine line, const std::string& folder) const {
+  DeployLine with_found_files(DeployLine line) const {
     for (std::string& file : line.files) {
-      const std::string exact = exact_file(file, text::folder_of(line.script), folder);
+      const std::string exact = paths_.exact_file(file);
       line.is_exact = line.is_exact && !exact.empty();
-      file = exact.empty() ? file_with_ending(file, text::folder_of(line.script)) : exact;
+      file = exact.empty() ? paths_.file_with_ending(file) : exact;
     }
     if (std::ranges::count(line.files, "") > 0) line.files.clear();
     line.has_relative_paths = std::ranges::any_of(line.files, [&](const std::string& file) {
@@ -212,39 +242,22 @@ class LineFinder {
     return line;
   }
 
-  /// A script may start in its own folder or at the top. Both functions return an empty string if no file fits.
-  std::string exact_file(const std::string& written, const std::string& beside, const std::string& entered) const {
-    for (const std::string& folder : {beside + entered, entered, beside, std::string()})
-      if (std::string path = text::path_from(folder, written); yaml_files_.contains(path)) return path;
-    return "";
-  }
-
-  /// The path may begin with a variable, or be that of a copy on a server.
-  std::string file_with_ending(std::string written, const std::string& beside) const {
-    if (written.starts_with("..")) return "";
-    for (; !written.empty(); written.erase(0, std::min(written.find('/'), written.size() - 1) + 1)) {
-      if (written.find('?') != std::string::npos) continue;
-      if (yaml_files_.contains(beside + written)) return beside + written;
-      if (yaml_files_.contains(written)) return written;
-      if (by_ending_.count(written) == 1) return by_ending_.find(written)->second;
-    }
-    return "";
-  }
-
   const text::Sources& yaml_files_;
+  const model::FileLookup& read_;
   bool follows_compose_;
-  std::multimap<std::string, std::string> by_ending_;
+  ScriptPaths paths_;
+  RenderedFiles rendered_;
 };
 
 }  // namespace
 
 std::vector<DeployLine> find_deploy_lines(const text::Sources& scripts, const text::Sources& yaml_files,
-                                          bool follows_compose) {
-  std::vector<DeployLine> found;
-  const LineFinder finder(yaml_files, follows_compose);
+                                          const model::FileLookup& read, bool follows_compose) {
+  LineFinder finder(yaml_files, read, follows_compose);
+  finder.search_dot_env();
   for (const text::Sources* sources : {&scripts, &yaml_files})
-    for (const auto& [path, content] : *sources) finder.search(path, content, found);
-  return found;
+    for (const auto& [path, content] : *sources) finder.search(path, content);
+  return std::move(finder.found);
 }
 
 }  // namespace planner::lint

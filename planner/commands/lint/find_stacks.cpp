@@ -15,6 +15,7 @@
 #include "planner/commands/lint/found_files.hpp"
 #include "planner/commands/lint/incomplete_files.hpp"
 #include "planner/commands/lint/parts_of_stack.hpp"
+#include "planner/commands/lint/script_paths.hpp"
 #include "planner/input/stackfile/moved_service.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
 #include "planner/input/stackfile/stack_names.hpp"
@@ -29,23 +30,25 @@ constexpr const char* kTrials = "not used: named like a test, an example or anot
 constexpr const char* kVariants = "not used: variants or overrides; add those that you deploy";
 constexpr const char* kUnused = "not used; add those that you deploy";
 constexpr const char* kWithoutBase = "not complete without another file";
+constexpr const char* kPortTaken = "not used: another stack publishes the same port";
 constexpr const char* kJobs = "jobs that run once";
 constexpr const char* kParts = "parts of one stack; list them all in one table, or list the merged file";
 constexpr std::string_view kTrialWords =
     " archive archived bak demo deprecated e2e example examples fixtures k8s kubernetes old sample samples test tests ";
 
+using PublishedPorts = std::set<std::pair<int, std::string>>;
+
 struct StackCandidate {
   std::string path, subject;
   std::set<std::string> services = {}, without_image = {};
-  std::set<std::string> amended = {};  // Another file must define these services.
-  bool for_swarm = true;               // It has something that only a Swarm reads.
-  bool fits_swarm = false;             // It has nothing that only Compose reads.
-  bool has_restart = false;            // Only Compose reads that key, but many stack files have it too.
+  PublishedPorts ports = {};  // No other stack can publish them.
+  bool for_swarm = true;      // It has something that only a Swarm reads.
+  bool fits_swarm = false;    // It has nothing that only Compose reads.
+  bool has_restart = false;   // Only Compose reads that key, but many stack files have it too.
   std::vector<std::string> recipes = {};
   Definitions definitions = {};
 
   bool is_whole() const { return without_image.empty() && !name_has_word(path, " override "); }
-  bool can_be_base() const { return amended.empty() && !name_has_word(path, " override "); }
   bool extends_name_of(const StackCandidate& base) const {
     const std::string stem = stackfile::stem_of(base.path), own = stackfile::stem_of(path);
     return own.starts_with(stem + ".") || own.starts_with(stem + "-") || own.starts_with(stem + "_");
@@ -67,12 +70,22 @@ std::vector<std::string> paths_of(const Variants& files) {
   return paths;
 }
 
-bool is_for_trials(const std::string& path) {
+bool has_port_among(const Variants& files, const PublishedPorts& taken) {
+  return std::ranges::any_of(files, [&](const StackCandidate* file) {
+    return std::ranges::any_of(file->ports, [&](const auto& port) { return taken.contains(port); });
+  });
+}
+
+bool is_in_examples(const std::string& path) {
   for (std::string folder = text::folder_of(path); !folder.empty(); folder = text::folder_of(folder)) {
     folder.pop_back();
     const std::vector<std::string> words = stackfile::words_of_name(folder.substr(folder.rfind('/') + 1));
     if (words.size() == 1 && text::is_listed(words.front(), kTrialWords)) return true;
   }
+  return false;
+}
+
+bool is_named_for_trials(const std::string& path) {
   const bool has_word = name_has_word(path, stackfile::kOtherEnvironments) || name_has_word(path, " bak old ") ||
                         text::lower_case(stackfile::stem_of(path)).find(" copy") != std::string::npos;
   return has_word && stackfile::words_of_name(stackfile::stem_of(path)).size() > 1;
@@ -98,11 +111,14 @@ StackCandidate candidate_of(const std::string& path, const std::string& text, co
     candidate.services.insert(service.key);
     const auto has = [&](std::string_view key) { return service.value.get(key) != nullptr; };
     if (!has("image")) candidate.without_image.insert(service.key);
-    if (!has("image") && !has("build") && !has("extends")) candidate.amended.insert(service.key);
     if (has("restart")) candidate.has_restart = true;
     for (const std::string_view key : {"build", "container_name", "extends", "network_mode", "privileged", "profiles"})
       if (has(key) && !has("deploy")) candidate.fits_swarm = false;
   }
+  for (const model::Service& service : file->services)
+    for (const model::PortMapping& port : service.ports)
+      if (port.published && !port.is_assumed() && (!port.is_host() || service.is_global()))
+        candidate.ports.emplace(*port.published, *port.protocol);
   const model::GivenStack given{path, text};
   for (const stackfile::MovedService& moved : stackfile::services_moved_from({&given, 1}))
     candidate.recipes.push_back(moved.file);
@@ -124,7 +140,7 @@ std::vector<StackCandidate> read_candidates(const text::Sources& sources, const 
     if (file && !is_template ? file->services.empty() || recognize_services(*file).kind == FoundKind::other
                              : text.find("services:") == std::string::npos || !is_meant_for_docker(path, text))
       continue;
-    if (is_for_trials(path))
+    if (is_in_examples(path) || is_named_for_trials(path))
       found.skipped[kTrials].push_back(path);
     else if (is_template || !incomplete.why_template(path, file ? &*file : nullptr).empty())
       found.skipped[kTemplates].push_back(path);
@@ -180,24 +196,6 @@ Variants deployed_of(const Variants& group) {
   return adds ? Variants{base, other} : Variants{base};
 }
 
-/// Returns the file to which `file` may add, from its folder or one above, or else null. `all` is sorted by folder.
-const StackCandidate* base_of(const StackCandidate& file, const std::vector<StackCandidate>& all) {
-  const auto may_add_to = [&](const StackCandidate& base) {
-    return !file.amended.empty() || (!file.subject.empty() && base.subject.empty());
-  };
-  const auto folder_of_file = [](const StackCandidate& each) { return text::folder_of(each.path); };
-  for (std::string folder = text::folder_of(file.path);; folder = text::folder_of(folder)) {
-    const StackCandidate* best = nullptr;
-    for (const StackCandidate& base : std::span(std::ranges::lower_bound(all, folder, {}, folder_of_file),
-                                                std::ranges::upper_bound(all, folder, {}, folder_of_file)))
-      if (std::ranges::includes(base.services, file.amended) &&
-          (file.extends_name_of(base) || (best == nullptr && may_add_to(base))) && base.can_be_base())
-        best = &base;
-    if (best != nullptr || folder.empty()) return best;
-    folder.pop_back();
-  }
-}
-
 /// A name that is too long for its services loses its first words.
 std::string free_stack_name(const std::string& first_file, const std::set<std::string>& services,
                             const std::string& top, std::set<std::string>& taken) {
@@ -233,114 +231,171 @@ std::string tree_of(const std::string& path) {
   return std::ranges::count(path, '/') < 2 ? "" : path.substr(0, path.find('/') + 1);
 }
 
+/// Leaves out the lines of examples, of tests and of the past.
+std::vector<DeployLine> own_lines(const Repository& repository, bool follows_compose) {
+  std::vector<DeployLine> lines =
+      find_deploy_lines(repository.scripts, repository.yaml_files, repository.read, follows_compose);
+  std::erase_if(lines, [](const DeployLine& line) {
+    return is_in_examples(line.script) || name_has_word(line.script, " changelog ");
+  });
+  return lines;
+}
+
 class StackFinder {
  public:
   explicit StackFinder(const Repository& repository)
-      : repository_(repository), incomplete_(repository.yaml_files, repository.unread, repository.read) {}
+      : repository_(repository), incomplete_(repository.yaml_files, repository.unread, repository.read) {
+    for (DeployLine& line : own_lines(repository, repository.for_spec.has_value()))
+      (line.up ? up_lines_ : lines_).push_back(std::move(line));
+  }
 
   FoundStacks find() {
     for (const std::string& path : repository_.unread)
       if (is_template_of_stack(path)) found_.skipped[kTemplates].push_back(path);
     candidates_ = read_candidates(repository_.yaml_files, incomplete_, found_);
-    const std::vector<DeployLine> lines =
-        find_deploy_lines(repository_.scripts, repository_.yaml_files, repository_.for_spec.has_value());
-    admit_deployed_trials(lines);
-    add_deployed(lines);
+    const auto unread =
+        std::ranges::find_if(lines_, [](const DeployLine& line) { return line.files.empty() && !line.is_in_manual(); });
+    if (unread != lines_.end())
+      found_.notes.push_back(fmt::format(
+          "{} deploys files that its text does not show, or that do not exist. Check that the list of stacks has them.",
+          unread->place()));
+    add_deployed(lines_);
     mark_files_for_swarm();
     mark_trees_for_compose();
     for (const Variants& group : group_variants(candidates_)) choose_from(group);
-    skip_parts(
-        std::ranges::any_of(lines, [](const DeployLine& line) { return line.files.empty() && !line.is_in_manual(); }));
+    skip_parts(unread != lines_.end());
+    if (repository_.for_spec && found_.stacks.empty() && second_stacks_.empty()) choose_compose_files();
     for (const Variants& files : guessed_) add_guessed(files);
+    add_second_stacks();
     std::ranges::sort(found_.stacks, {}, &StackFiles::stack);
+    for (auto& [why, files] : found_.skipped)
+      std::erase_if(files, [&](const std::string& file) { return deployed_.contains(file); });
+    std::erase_if(found_.skipped, [](const auto& reason) { return reason.second.empty(); });
     found_.has_skipped_services = !found_.skipped.empty();
-    if (const auto trials = found_.skipped.find(kTrials); trials != found_.skipped.end())
-      for (const std::string& path : trials->second)
-        if (const std::string& text = repository_.yaml_files.at(path);
-            !is_for_trials(text::folder_of(path)) && !has_template_syntax(text))
-          add_choices(read_candidate(path, text), "");
     return std::move(found_);
   }
 
   FoundStacks find_chosen() {
-    for (const std::string& path : repository_.for_spec->chosen)
-      candidates_.push_back(read_candidate(path, repository_.yaml_files.at(path)));
-    std::vector<DeployLine> lines =
-        find_deploy_lines(repository_.scripts, repository_.yaml_files, repository_.for_spec.has_value());
-    std::erase_if(lines, [&](const DeployLine& line) { return line.files != repository_.for_spec->chosen; });
-    add_deployed(std::move(lines));
+    const std::vector<std::string>& chosen = repository_.for_spec->chosen;
+    for (const std::string& path : chosen) candidates_.push_back(read_candidate(path, repository_.yaml_files.at(path)));
+    for (auto* lines : {&lines_, &up_lines_})
+      std::erase_if(*lines, [&](const DeployLine& line) { return line.files != chosen; });
+    add_deployed(lines_);
+    add_second_stacks();
     mark_files_for_swarm();
     Variants files;
     for (const StackCandidate& each : candidates_) files.push_back(&each);
-    if (found_.stacks.empty() && std::ranges::any_of(files, &StackCandidate::for_swarm)) add_guessed(files);
+    if (!found_.stacks.empty()) return std::move(found_);
+    if (!up_lines_.empty()) found_.compose.line = with_agreed_options(up_lines_);
+    const bool is_for_compose = !up_lines_.empty() && chosen.size() > 1 && !has_running_stacks();
+    if (!is_for_compose && std::ranges::any_of(files, &StackCandidate::for_swarm)) add_guessed(files);
     return std::move(found_);
   }
 
  private:
-  /// If the repository has no other stack, a file that a script deploys is one, whatever its name says.
-  void admit_deployed_trials(const std::vector<DeployLine>& lines) {
-    std::set<std::string> in_scripts;
+  bool has_running_stacks() const { return repository_.for_spec && !repository_.for_spec->running.empty(); }
+
+  /// A line may deploy any file with services, whatever its name says, unless it is an example or a template.
+  void read_files_of(const std::vector<DeployLine>& lines) {
+    for (const StackCandidate& each : candidates_) in_reach_.emplace(each.path, each);
+    const std::vector<std::string>& trials = found_.skipped[kTrials];
     for (const DeployLine& line : lines)
-      if (!line.is_in_manual() && !is_for_trials(text::folder_of(line.script)))
-        in_scripts.insert(line.files.begin(), line.files.end());
-    const auto is_stack = [&](const StackCandidate& each) { return each.for_swarm || in_scripts.contains(each.path); };
-    if (std::ranges::any_of(candidates_, is_stack)) return;
-    std::erase_if(found_.skipped[kTrials], [&](const std::string& path) {
-      const std::string& text = repository_.yaml_files.at(path);
-      if (!in_scripts.contains(path) || has_template_syntax(text)) return false;
-      candidates_.push_back(read_candidate(path, text));
-      return true;
-    });
+      for (const std::string& path : line.files)
+        if (const std::string& text = repository_.yaml_files.at(path);
+            !in_reach_.contains(path) && std::ranges::count(trials, path) > 0 && !is_in_examples(path) &&
+            !has_template_syntax(text))
+          in_reach_.emplace(path, read_candidate(path, text));
   }
 
   void add_deployed(std::vector<DeployLine> lines) {
-    std::map<std::string, const StackCandidate*> by_path;
+    read_files_of(lines);
     std::map<std::string, std::set<std::string>> services;
-    for (const StackCandidate& each : candidates_) {
-      by_path[each.path] = &each;
-      services[each.path] = each.services;
-    }
+    for (const auto& [path, file] : in_reach_) services[path] = file.services;
     const std::vector<std::string>& templates = found_.skipped[kTemplates];
-    const std::set<std::string> unrendered(templates.begin(), templates.end());
-    const auto is_unread = [](const DeployLine& line) { return line.files.empty() && !line.is_in_manual(); };
-    if (const auto line = std::ranges::find_if(lines, is_unread); line != lines.end())
-      found_.notes.push_back(fmt::format(
-          "{} deploys files that its text does not show, or that do not exist. Check that the list of stacks has them.",
-          line->place()));
     std::erase_if(lines, [&](const DeployLine& line) {
-      const auto is_unfit = [&](const std::string& file) { return unrendered.contains(file); };
+      const auto is_template = [&](const std::string& file) { return std::ranges::count(templates, file) > 0; };
       const auto has_services = [&](const std::string& file) { return services.contains(file); };
-      return is_for_trials(text::folder_of(line.script)) || name_has_word(line.script, " changelog ") ||
-             std::ranges::any_of(line.files, is_unfit) || std::ranges::none_of(line.files, has_services);
+      return std::ranges::any_of(line.files, is_template) || std::ranges::none_of(line.files, has_services);
     });
     for (const DeployLine& line : lines) {
       in_lines_.insert(line.files.begin(), line.files.end());
       in_lines_.insert(line.outputs.begin(), line.outputs.end());
       if (line.by_compose) found_.by_compose.insert(line.files.begin(), line.files.end());
     }
-    const std::vector<AgreedLine> agreed = agreed_lines(std::move(lines), services, found_.notes);
-
-    for (const AgreedLine& line : agreed) taken_.insert(line.stack);
-    for (const AgreedLine& line : agreed) {
-      const std::string name = line.stack.empty()
-                                   ? free_stack_name(line.files.front(), line.services, repository_.name, taken_)
-                                   : line.stack;
-      StackFiles& stack = found_.stacks.emplace_back(StackFiles{name, line.files, !line.is_rendered});
-      for (const std::string& file : line.files)
-        if (by_path.contains(file))
-          for (const std::string& recipe : by_path[file]->recipes)
-            if (std::ranges::count(stack.files, recipe) == 0) stack.files.push_back(recipe);
-      for (const std::vector<std::string>& files : line.rivals)
-        if (files != line.files) found_.choices.push_back({files, line.files.front()});
-      found_.services[name] = line.services;
-      found_.deployed_by[name] = line.place;
-      if (!line.place_of_name.empty()) found_.named_by[name] = line.place_of_name;
-      deployed_.insert(line.files.begin(), line.files.end());
-      deployed_services_.insert(line.services.begin(), line.services.end());
+    std::vector<AgreedLine> first_stacks;
+    for (AgreedLine& line : agreed_lines(std::move(lines), services, found_.notes)) {
+      const bool is_second = line.is_variant || std::ranges::any_of(line.files, is_named_for_trials);
+      if (!is_second) taken_.insert(line.stack);
+      (is_second ? second_stacks_ : first_stacks).push_back(std::move(line));
     }
-    for (auto& [why, files] : found_.skipped)
-      std::erase_if(files, [&](const std::string& file) { return deployed_.contains(file); });
-    std::erase_if(found_.skipped, [](const auto& reason) { return reason.second.empty(); });
+    for (const AgreedLine& line : first_stacks) add_stack_of(line);
+  }
+
+  void add_stack_of(const AgreedLine& line) {
+    const std::string name =
+        line.stack.empty() ? free_stack_name(line.files.front(), line.services, repository_.name, taken_) : line.stack;
+    const Variants files = files_of(line);
+    StackFiles& stack = found_.stacks.emplace_back(StackFiles{name, line.files});
+    for (const std::string& path : paths_of(files))
+      if (std::ranges::count(stack.files, path) == 0) stack.files.push_back(path);
+    for (const std::vector<std::string>& rival : line.rivals)
+      if (rival != line.files) found_.choices.push_back({rival, line.files.front()});
+    found_.services[name] = line.services;
+    found_.deployed_by[name] = line.place;
+    if (!line.place_of_name.empty()) found_.named_by[name] = line.place_of_name;
+    if (!line.name_variable.empty()) found_.name_variables[name] = line.name_variable;
+    deployed_.insert(line.files.begin(), line.files.end());
+    deployed_services_.insert(line.services.begin(), line.services.end());
+    for (const StackCandidate* file : files) deployed_ports_.insert(file->ports.begin(), file->ports.end());
+  }
+
+  Variants files_of(const AgreedLine& line) const {
+    Variants files;
+    for (const std::string& path : line.files)
+      if (const auto file = in_reach_.find(path); file != in_reach_.end()) files.push_back(&file->second);
+    return files;
+  }
+
+  /// A stack for another environment is for another Swarm if its name or a port is taken, or if this one lacks it.
+  void add_second_stacks() {
+    for (const AgreedLine& line : second_stacks_) {
+      const Variants files = files_of(line);
+      const bool is_absent =
+          has_running_stacks() && !found_.stacks.empty() && !repository_.for_spec->running.contains(line.stack);
+      const char* why = found_.services.contains(line.stack) ? "another stack has that name"
+                        : has_port_among(files, deployed_ports_) || has_port_among(files, guessed_ports_)
+                            ? "another stack publishes the same port"
+                        : is_absent ? "this Swarm does not run it"
+                                    : nullptr;
+      const std::string what = what_line_deploys(line.place, line.files, line.stack);
+      if (why != nullptr) {
+        found_.notes.push_back(
+            fmt::format("{}, but {}. If that is another Swarm, give it a spec of its own.", what, why));
+        found_.choices.push_back({line.files, found_.stacks.size() == 1 ? found_.stacks.front().files.front() : ""});
+        continue;
+      }
+      if (!found_.stacks.empty())
+        found_.notes.push_back(fmt::format("{}. If that is another Swarm, remove it from the list.", what));
+      taken_.insert(line.stack);
+      add_stack_of(line);
+    }
+  }
+
+  /// `docker compose up` is often only for development, so it replaces a guessed stack only if it adds to its files.
+  void choose_compose_files() {
+    const bool has_compose_file = !ScriptPaths(repository_.yaml_files).default_files("").empty();
+    std::erase_if(up_lines_, [&](const DeployLine& line) { return std::ranges::any_of(line.files, is_in_examples); });
+    ComposeStart start = choose_compose_start(std::move(up_lines_), has_compose_file);
+    const auto adds_to_guesses = [&](const DeployLine& line) {
+      const auto is_in_line = [&](const StackCandidate* file) {
+        return std::ranges::count(line.files, file->path) > 0;
+      };
+      return !line.has_default_files && std::ranges::all_of(guessed_, [&](const Variants& files) {
+        return files.size() < line.files.size() && std::ranges::all_of(files, is_in_line);
+      });
+    };
+    if (start.line && !has_running_stacks() && adds_to_guesses(*start.line)) guessed_.clear();
+    if ((start.line && has_compose_file) || guessed_.empty()) found_.compose = std::move(start);
   }
 
   void mark_files_for_swarm() {
@@ -386,27 +441,15 @@ class StackFinder {
     const bool has_line = std::ranges::any_of(group, [&](const auto* file) { return is_variant_of_deployed(*file); });
     const bool for_swarm =
         files.back()->for_swarm || files.front()->for_swarm || (is_of_stacks_ && files.front()->fits_swarm);
-    const stackfile::StackFile unknown;
-    const bool lacks_base =
-        !files.front()->is_whole() && (files.front()->without_image == files.front()->services ||
-                                       !incomplete_.why_override(files.front()->path, unknown).empty());
+    const bool lacks_base = !files.front()->is_whole() && (files.front()->without_image == files.front()->services ||
+                                                           name_has_word(files.front()->path, " override "));
     const char* why = has_line ? kVariants : lacks_base ? kWithoutBase : for_swarm ? kVariants : kUnused;
     if (lacks_base && !has_line) without_base_.push_back(files);
     if (has_line || lacks_base || !for_swarm) files.clear();
     for (const StackCandidate* file : group)
       if (std::ranges::count(files, file) == 0 && !deployed_.contains(file->path))
         found_.skipped[why].push_back(file->path);
-    if (!has_line && (files.empty() || group.size() > 1))
-      for (const StackCandidate* file : group) add_choices(*file, files.empty() ? "" : files.front()->path);
     if (!files.empty()) guessed_.push_back(std::move(files));
-  }
-
-  /// A file that could run alone may still be meant as an addition, unless it has all the services of its base.
-  void add_choices(const StackCandidate& file, const std::string& rival) {
-    const StackCandidate* base = base_of(file, candidates_);
-    if (base != nullptr && !(file.is_whole() && std::ranges::includes(file.services, base->services)))
-      found_.choices.push_back({paths_of({base, &file}), rival});
-    if (file.can_be_base()) found_.choices.push_back({paths_of({&file}), rival});
   }
 
   /// If many stacks turn out to be parts, then those that happen to lack nothing are parts too. So are
@@ -441,9 +484,17 @@ class StackFinder {
     if (folders.size() == 1) found_.choices.insert(found_.choices.begin(), {paths_of(merged), ""});
   }
 
+  /// A guess gives way to a stack that a line deploys, unless a running Swarm can settle that.
   void add_guessed(const Variants& files) {
+    if (!has_running_stacks() && has_port_among(files, deployed_ports_)) {
+      for (const StackCandidate* file : files) found_.skipped[kPortTaken].push_back(file->path);
+      return;
+    }
     std::set<std::string> services;
-    for (const StackCandidate* file : files) services.insert(file->services.begin(), file->services.end());
+    for (const StackCandidate* file : files) {
+      services.insert(file->services.begin(), file->services.end());
+      guessed_ports_.insert(file->ports.begin(), file->ports.end());
+    }
     const std::string name = free_stack_name(files.front()->path, services, repository_.name, taken_);
     found_.stacks.push_back({name, paths_of(files)});
     found_.services[name] = std::move(services);
@@ -451,7 +502,11 @@ class StackFinder {
 
   const Repository& repository_;
   const IncompleteFiles incomplete_;
+  std::vector<DeployLine> lines_, up_lines_;
   std::vector<StackCandidate> candidates_;
+  std::map<std::string, StackCandidate> in_reach_;  // A line may deploy these files.
+  std::vector<AgreedLine> second_stacks_;           // They are for a second environment, and so are added last.
+  PublishedPorts deployed_ports_, guessed_ports_;
   std::vector<Variants> guessed_, without_base_;
   std::set<std::string> taken_, deployed_, deployed_services_;  // names of stacks, files, and keys of services
   std::set<std::string> in_lines_;  // Some line deploys these files, even if another line has won.
@@ -464,6 +519,22 @@ class StackFinder {
 FoundStacks find_stacks(const Repository& repository) {
   StackFinder finder(repository);
   return repository.for_spec && !repository.for_spec->chosen.empty() ? finder.find_chosen() : finder.find();
+}
+
+std::vector<ProjectCommand> find_commands(const Repository& repository) {
+  using Kind = ProjectCommand::Kind;
+  std::vector<DeployLine> lines = own_lines(repository, true);
+  sort_by_rank(lines);
+  std::ranges::stable_sort(lines, {}, [](const DeployLine& line) { return line.up.has_value(); });
+  std::vector<ProjectCommand> commands;
+  std::set<std::vector<std::string>> seen{{}};
+  for (const DeployLine& line : lines)
+    if (const Kind kind = line.up           ? Kind::compose_up
+                          : line.by_compose ? Kind::rendered_by_compose
+                                            : Kind::deploy;
+        seen.insert(line.files).second)
+      commands.push_back({line.files, kind, line.place()});
+  return commands;
 }
 
 }  // namespace planner::lint

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "planner/commands/lint/compose_start.hpp"
 #include "planner/commands/lint/lint.hpp"
 
 namespace planner::lint {
@@ -32,7 +33,7 @@ struct FileChoice {
 struct Repository {
   std::string name;  // of the top folder
   text::Sources yaml_files;
-  text::Sources scripts;            // These files may have a line with `docker stack deploy`.
+  text::Sources scripts;            // These files may have a line with `docker stack deploy` or `docker compose`.
   std::vector<std::string> unread;  // This list and `read` are those of IncompleteFiles.
   model::FileLookup read;
   std::optional<SpecSearch> for_spec = {};
@@ -45,12 +46,17 @@ struct FoundStacks {
   ServicesByStack services;
   /// These map the name of a stack to the line that shows its files, or its name, such as "Makefile:3".
   std::map<std::string, std::string> deployed_by, named_by;
+  std::map<std::string, std::string> name_variables;  // The files of a stack get its name from this variable.
   std::vector<std::string> notes;    // These sentences name the lines that disagree, or that could not be read.
-  std::vector<FileChoice> choices;   // They cover the files about which no line decides, used or not.
+  std::vector<FileChoice> choices;   // They have the files of the lines that lost, or the parts of one stack.
   std::set<std::string> by_compose;  // `docker compose config` renders these files for a deploy.
   bool has_skipped_services = false;
+  ComposeStart compose;  // Only a search for a spec sets it, and only if no line deploys a stack.
 };
 
 FoundStacks find_stacks(const Repository& repository);
+
+/// Returns the lists of files in the commands from which find_stacks chooses, each list once.
+std::vector<ProjectCommand> find_commands(const Repository& repository);
 
 }  // namespace planner::lint

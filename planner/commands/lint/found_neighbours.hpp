@@ -9,7 +9,7 @@
 
 namespace planner::lint {
 
-/// A deployment as far as it is certain: one file, or a file with the one that adds to it.
+/// A deployment as far as it is certain: the files of a command, one file, or a file with the one that adds to it.
 struct Found {
   std::vector<std::string> names{};
   stackfile::StackFile stack{};
@@ -17,6 +17,7 @@ struct Found {
   bool of_spec = false;  // it is judged with its spec, and here only as a neighbour of the others
   bool has_addition = false;
   bool is_deployed = true;
+  bool is_rendered = false;  // Compose reads it before Docker does
 };
 
 /// Compares each found stack file with those before it, of any folder. The first `named` ones are judged already.

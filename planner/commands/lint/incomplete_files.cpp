@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 
 #include "planner/base/text/path.hpp"
 #include "planner/commands/lint/found_files.hpp"
@@ -50,13 +51,7 @@ bool is_named_like_script(std::string_view path) {
 IncompleteFiles::IncompleteFiles(const text::Sources& sources, const std::vector<std::string>& unread,
                                  model::FileLookup read)
     : sources_(sources), read_(std::move(read)) {
-  for (const std::string& path : unread)
-    if (is_named_like_script(path))
-      scripts_.push_back(path);
-    else
-      bases_.emplace(text::folder_of(path), path);
-  for (const auto& [path, text] : sources)
-    if (is_named_like_template(path) || has_template_syntax(text)) bases_.emplace(text::folder_of(path), path);
+  std::ranges::copy_if(unread, std::back_inserter(scripts_), is_named_like_script);
 }
 
 std::string IncompleteFiles::script_with_envsubst(const std::string& path) const {
@@ -78,23 +73,6 @@ std::string IncompleteFiles::why_template(const std::string& path, const stackfi
   if (file == nullptr || !has_variable_in_key(*file)) return "";
   const std::string script = script_with_envsubst(path);
   return script.empty() ? "" : fmt::format("it has a variable in a key, and {} names envsubst", script);
-}
-
-std::string IncompleteFiles::why_override(const std::string& path, const stackfile::StackFile& file) const {
-  const std::string stem = stackfile::stem_of(path);
-  for (auto [base, end] = bases_.equal_range(text::folder_of(path)); base != end; ++base) {
-    const std::string other = stackfile::stem_of(base->second), first = other.substr(0, other.find('.'));
-    if (stem != other && (stem.starts_with(first + ".") || stem.starts_with(first + "-")))
-      return fmt::format("it seems to add to {}, which was not read", base->second);
-  }
-  const bool has_image =
-      std::ranges::any_of(file.services, [](const model::Service& each) { return each.image.is_given(); });
-  const bool names_environment = stackfile::name_has_word(path, stackfile::kProductionWords) ||
-                                 stackfile::name_has_word(path, stackfile::kOtherEnvironments) ||
-                                 stackfile::name_has_word(path, " local ");
-  const bool says_override =
-      stackfile::name_has_word(path, " override overrides ") || ("/" + path).find("/overrides/") != std::string::npos;
-  return says_override || (names_environment && !has_image) ? "its name says that it adds to another file" : "";
 }
 
 }  // namespace planner::lint

@@ -1,7 +1,6 @@
 #pragma once
-// Recognises the files in a folder that Docker never reads as they stand: templates, and overrides whose base is not
-// there. A broken stack file has the same errors, so something else must show what the file is.
-#include <map>
+// Recognises the templates in a folder, which Docker never reads as they stand. A broken stack file has the same
+// errors, so something else must show what the file is.
 #include <string>
 #include <vector>
 
@@ -29,15 +28,11 @@ class IncompleteFiles {
   /// Returns a clause that says why the file is a template, or an empty string. `file` is null if it is not YAML.
   std::string why_template(const std::string& path, const stackfile::StackFile* file) const;
 
-  /// Returns a clause that says why the file adds to another that was not read, or an empty string.
-  std::string why_override(const std::string& path, const stackfile::StackFile& file) const;
-
  private:
   std::string script_with_envsubst(const std::string& path) const;
 
   const text::Sources& sources_;
   model::FileLookup read_;
-  std::multimap<std::string, std::string> bases_;  // Maps a folder to its templates and ignored files.
   std::vector<std::string> scripts_;
 };
 

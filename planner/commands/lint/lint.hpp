@@ -33,7 +33,15 @@ struct Linted {
 struct StackFiles {
   std::string stack;
   std::vector<std::string> files;  // later ones win
-  bool has_deploy_line = false;    // A script or a manual deploys exactly these files.
+};
+
+/// A script or a manual of the project gives these files to Docker together.
+struct ProjectCommand {
+  enum class Kind { deploy, rendered_by_compose, compose_up };
+
+  std::vector<std::string> files;
+  Kind kind = Kind::deploy;
+  std::string place = {};  // "Makefile:3"
 };
 
 struct LintInput {
@@ -55,7 +63,8 @@ struct LintInput {
   std::vector<text::Finding> as_saved{};
   /// If a file of `order` or `found` is deployed with recipes, this maps its name to itself and those recipes.
   std::map<std::string, std::vector<std::string>> with_recipes{};
-  std::vector<std::string> unread{};  // the templates, scripts and ignored files beside those of `found`
+  std::vector<std::string> unread{};       // the templates, scripts and ignored files beside those of `found`
+  std::vector<ProjectCommand> commands{};  // Those for a Swarm and for production come first.
   /// Returns the stacks that `report` finds in each of the folders. It reads them again, so it is called only if
   /// needed.
   std::function<std::vector<std::vector<StackFiles>>()> stacks_of_folders{};

@@ -4,7 +4,9 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
+#include <optional>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "planner/base/text/wording.hpp"
@@ -56,15 +58,35 @@ bool is_error(const text::Finding& each) { return each.severity == text::Severit
 
 bool lacks_base(const text::Finding& each) { return each.rule == "image-missing" || each.rule == "object-undefined"; }
 
+/// Returns true if a script gives the file to `docker stack deploy` without the other one.
+bool is_deployed_without(const std::string& file, const std::string& other, const LintInput& input) {
+  return std::ranges::any_of(input.commands, [&](const ProjectCommand& command) {
+    return command.kind == ProjectCommand::Kind::deploy && std::ranges::count(command.files, file) > 0 &&
+           std::ranges::count(command.files, other) == 0;
+  });
+}
+
+bool has_all_images(const stackfile::StackFile& file) {
+  return std::ranges::all_of(file.services, [](const model::Service& service) { return service.image.is_given(); });
+}
+
+bool only_amends_services(const stackfile::StackFile& file) {
+  return std::ranges::none_of(stackfile::written_services(file), [](const yaml::YamlField& service) {
+    return service.value.get("image") != nullptr || service.value.get("build") != nullptr;
+  });
+}
+
 /// Replaces the findings of a template with errors by one hint. So it does for an override that lacks its base, apart
 /// from what Docker refuses with any base. Returns whether it did.
-bool excuse_incomplete(const IncompleteFiles& incomplete, const Found& one, std::vector<text::Finding>& findings) {
+bool excuse_incomplete(const IncompleteFiles& incomplete, const LintInput& input, const Found& one,
+                       std::vector<text::Finding>& findings) {
   if (std::ranges::none_of(findings, is_error)) return false;
   const std::string& name = one.names.front();
   std::string why = incomplete.why_template(name, &one.stack);
   const bool is_template = !why.empty();
-  if (!is_template && one.names.size() == 1 && std::ranges::any_of(findings, lacks_base))
-    why = incomplete.why_override(name, one.stack);
+  if (!is_template && std::ranges::any_of(findings, lacks_base) && only_amends_services(one.stack) &&
+      !is_deployed_without(name, "", input))
+    why = "none of its services has an image, so it adds to another file";
   if (why.empty()) return false;
   std::erase_if(findings, [&](const text::Finding& each) {
     return is_template || !is_error(each) || lacks_base(each) || !rules::find_rule(each.rule)->refused;
@@ -127,8 +149,9 @@ struct FolderReader {
   void take_with_recipes(const std::vector<std::string>& names) {
     const std::string& name = names.front();
     const bool of_spec = std::ranges::find(used, name) != used.end();
-    words[name].words = fmt::format("{}, whose comments name {}", of_spec ? "a compose file of the spec" : "a stack file",
-                                    text::enumerate({names.begin() + 1, names.end()}));
+    words[name].words =
+        fmt::format("{}, whose comments name {}", of_spec ? "a compose file of the spec" : "a stack file",
+                    text::enumerate({names.begin() + 1, names.end()}));
     stackfile::StackReading reading =
         pipeline::merge_stacks(sources, names, inputs.variables, pipeline::MergedBy::deploy, inputs.lacks_values);
     if (reading.stack && of_spec) {
@@ -152,16 +175,75 @@ struct FolderReader {
   void merge_all() {
     for (const auto& [name, files] : input.with_recipes)
       for (std::size_t i = 1; i < files.size(); ++i) ++recipe_uses[files[i]];
+    std::vector<Found> of_commands = take_files_of_commands();
     for (auto& [folder, found] : folders) {
       merge_override(found);
       merge_addition(found);
     }
+    for (Found& one : of_commands) folders[folder_of(one.names.front())].push_back(std::move(one));
     for (const auto& [recipe, uses] : recipe_uses) {
       if (uses > 0 || words.contains(recipe)) continue;
       take(recipe, stackfile::read_stack_file(sources.find(recipe)->second, recipe));
       linted.found.push_back(words.at(recipe));
       linted.found.back().file = recipe;
     }
+  }
+
+  Found* found_alone(const std::string& name) {
+    const auto folder = folders.find(folder_of(name));
+    if (folder == folders.end()) return nullptr;
+    const auto one = std::ranges::find(folder->second, std::vector{name}, &Found::names);
+    return one == folder->second.end() ? nullptr : &*one;
+  }
+
+  /// Returns nullopt if a spec has all files of the command, or if one of them is not checked.
+  std::optional<Found> merge_command(const ProjectCommand& command) {
+    const std::vector<std::string>& files = command.files;
+    const auto is_used = [&](const std::string& name) { return std::ranges::count(used, name) > 0; };
+    bool compose = true;
+    for (const std::string& name : files) {
+      const Found* one = found_alone(name);
+      if (one == nullptr && !(is_used(name) && sources.contains(name))) return std::nullopt;
+      compose = compose && (one == nullptr || one->compose || command.kind == ProjectCommand::Kind::compose_up);
+    }
+    if (std::ranges::all_of(files, is_used)) return std::nullopt;
+    const bool by_deploy = !compose && command.kind == ProjectCommand::Kind::deploy;
+    stackfile::StackReading merged = pipeline::merge_stacks(
+        sources, files, compose ? std::nullopt : inputs.variables,
+        by_deploy ? pipeline::MergedBy::deploy : pipeline::MergedBy::compose, inputs.lacks_values);
+    if (!merged.stack) return std::nullopt;
+    return Found{.names = files, .stack = std::move(*merged.stack), .compose = compose, .is_rendered = !by_deploy};
+  }
+
+  /// Merges the files of each command, and takes them out of `folders`. A file stays there too if a command has it
+  /// alone, or if only Compose is known to get a whole stack file.
+  std::vector<Found> take_files_of_commands() {
+    std::vector<Found> all;
+    std::set<std::string> earlier(used.begin(), used.end()), taken, alone;
+    for (const ProjectCommand& command : input.commands) {
+      const bool is_variant =
+          std::ranges::any_of(command.files, [&](const auto& name) { return earlier.contains(name); });
+      earlier.insert(command.files.begin(), command.files.end());
+      if (command.files.size() == 1) {
+        alone.insert(command.files.front());
+        if (Found* one = found_alone(command.files.front()))
+          one->is_rendered = command.kind == ProjectCommand::Kind::rendered_by_compose;
+      } else if (std::optional<Found> merged = merge_command(command)) {
+        for (const std::string& name : command.files) {
+          const Found* one = found_alone(name);
+          if (one == nullptr || (merged->compose && !one->compose && has_all_images(one->stack))) continue;
+          if (taken.insert(name).second) words.at(name).words += "; merged as in " + command.place;
+          if (!merged->compose) linted.as_compose.erase(name);
+        }
+        merged->is_deployed = !is_variant;
+        all.push_back(std::move(*merged));
+      }
+    }
+    const auto is_taken = [&](const Found& one) {
+      return taken.contains(one.names[0]) && !alone.contains(one.names[0]);
+    };
+    for (auto& [folder, found] : folders) std::erase_if(found, is_taken);
+    return all;
   }
 
   /// docker compose reads both. A stack may be deployed without the override, unless that too is for a Swarm.
@@ -183,8 +265,7 @@ struct FolderReader {
   void merge_addition(std::vector<Found>& found) {
     std::vector<std::pair<std::size_t, std::size_t>> pairs;
     for (std::size_t more = 0; more < found.size(); ++more) {
-      if (std::ranges::all_of(found[more].stack.services, [](const auto& service) { return service.image.is_given(); }))
-        continue;
+      if (has_all_images(found[more].stack)) continue;
       for (std::size_t base = 0; base < found.size(); ++base)
         if (!found[more].compose && !found[base].has_addition && !found[more].has_addition &&
             adds_to(found[more].stack, found[base].stack))
@@ -223,7 +304,8 @@ struct FolderReader {
     for (const std::string& recipe : recipes)
       if (std::ranges::count(both, recipe) == 0) --recipe_uses[recipe];
     if (found[base].compose && !found[more].compose) linted.as_compose.erase(both.front());
-    found[base] = {.names = both, .stack = std::move(*merged.stack), .compose = found[more].compose, .has_addition = true};
+    found[base] = {
+        .names = both, .stack = std::move(*merged.stack), .compose = found[more].compose, .has_addition = true};
     found.erase(found.begin() + static_cast<std::ptrdiff_t>(more));
   }
 };
@@ -237,6 +319,10 @@ std::vector<text::Finding> counted(rules::Checked checked, Linted& linted) {
 /// Those findings that hold for the kind of the file, each with the name of the file that it is in.
 std::vector<text::Finding> own_findings(const Found& one, std::vector<text::Finding> findings) {
   std::erase_if(findings, [&](const text::Finding& finding) {
+    const rules::Rule* rule = rules::find_rule(finding.rule);
+    if (one.is_rendered && rule != nullptr && rule->refused && !holds_for_compose(one, finding) &&
+        !is_refused_by_parser(one, finding))
+      return true;
     return (finding.file != one.stack.file && std::ranges::count(one.names, finding.file) == 0) ||
            (one.compose && !holds_for_compose(one, finding) && !is_refused_by_parser(one, finding));
   });
@@ -255,16 +341,6 @@ void add_templates(const LintInput& input, Linted& linted) {
   }
 }
 
-/// Returns true if a script gives the file to Docker without the other one.
-bool is_deployed_without(const std::string& file, const std::string& other,
-                         const std::vector<std::vector<StackFiles>>& folders) {
-  for (const std::vector<StackFiles>& stacks : folders)
-    for (const StackFiles& each : stacks)
-      if (each.has_deploy_line && std::ranges::count(each.files, file) > 0 && std::ranges::count(each.files, other) == 0)
-        return true;
-  return false;
-}
-
 /// Returns the names of the stack files that are only parts of a stack, and adds one hint for all of them.
 std::set<std::string> excuse_parts(const FolderReader& reader) {
   std::vector<Definitions> files;
@@ -274,12 +350,10 @@ std::set<std::string> excuse_parts(const FolderReader& reader) {
       files.back().add(one.stack);
     }
   std::map<std::size_t, PartOfStack> parts = find_parts_of_stack(files);
-  std::vector<std::vector<StackFiles>> stacks;
-  if (!parts.empty() && reader.input.stacks_of_folders) stacks = reader.input.stacks_of_folders();
   std::set<std::string> excused;
   std::erase_if(parts, [&](const auto& part) {
     const std::string &own = files[part.first].path, &other = files[part.second.supplier].path;
-    const bool is_alone = is_deployed_without(own, other, stacks);
+    const bool is_alone = is_deployed_without(own, other, reader.input);
     if (!is_alone) excused.insert(own);
     // The rules accept a definition in the same folder, so only the hint tells of that.
     return folder_of(own) != folder_of(other) && is_alone;
@@ -297,6 +371,20 @@ std::set<std::string> excuse_parts(const FolderReader& reader) {
     reader.linted.findings.push_back(std::move(hint));
   }
   return excused;
+}
+
+using FindingPlaces = std::set<std::tuple<std::string, std::string, int, int>>;
+
+/// Several commands may share a file with each other, or with a spec. Each of its findings is reported once.
+void add_new_findings(std::vector<text::Finding> findings, const FolderReader& reader, FindingPlaces& known) {
+  const auto place_of = [](const text::Finding& each) {
+    return FindingPlaces::value_type(each.rule, each.file, each.where.line, each.where.column);
+  };
+  std::erase_if(findings, [&](const text::Finding& each) {
+    return known.contains(place_of(each)) || std::ranges::count(reader.used, each.file) > 0;
+  });
+  for (const text::Finding& each : findings) known.insert(place_of(each));
+  add_to(reader.linted.findings, std::move(findings));
 }
 
 /// Judges the files of each folder as one deployment, and appends those that are stack files to `stacks`.
@@ -321,6 +409,7 @@ void judge_folders(FolderReader& reader, const StackJudge& judge, std::vector<Fo
     }
   }
   std::vector<rules::Checked> checked = judge.check(files);
+  FindingPlaces known;
   auto result = checked.begin();
   auto deployment = deployments.begin();
   for (auto& [folder, found] : reader.folders) {
@@ -332,10 +421,10 @@ void judge_folders(FolderReader& reader, const StackJudge& judge, std::vector<Fo
       std::vector<text::Finding> findings = own_findings(one, counted(std::move(own), reader.linted));
       const bool is_part = parts.contains(one.names.front());
       if (is_part) std::erase_if(findings, [](const auto& each) { return !is_error(each) || lacks_base(each); });
-      const bool is_incomplete = is_part || excuse_incomplete(reader.incomplete, one, findings);
-      add_to(reader.linted.findings, std::move(findings));
+      const bool is_incomplete = is_part || excuse_incomplete(reader.incomplete, reader.input, one, findings);
+      add_new_findings(std::move(findings), reader, known);
       one.stack.file = one.names.front();
-      one.is_deployed = !is_incomplete && !reader.is_replaced_recipe(one.stack.file) &&
+      one.is_deployed = one.is_deployed && !is_incomplete && !reader.is_replaced_recipe(one.stack.file) &&
                         !judge.is_beside_list(one.stack.file);
       if (!one.compose) stacks.push_back(std::move(one));
     }
@@ -416,9 +505,10 @@ std::vector<std::string> FoundFiles::judge_services(std::vector<stackfile::Stack
   may_meet = !linted.as_compose.empty() || share_a_port(stacks) ||
              (services.size() > 1 && std::ranges::any_of(stacks, meets_others));
   std::vector<std::string> names, unlisted;
+  std::set<std::string> seen(used.begin(), used.end());
   for (std::size_t i = judged; i < stacks.size(); ++i)
-    std::ranges::copy(stacks[i].names,
-                      std::back_inserter(judge.is_beside_list(stacks[i].names.front()) ? unlisted : names));
+    for (const std::string& name : stacks[i].names)
+      if (seen.insert(name).second) (judge.is_beside_list(stacks[i].names.front()) ? unlisted : names).push_back(name);
   if (!unlisted.empty())
     linted.looked_at.push_back(
         fmt::format("No [stacks.NAME] lists these files, so they were checked without a layout: {}.",

@@ -8,6 +8,7 @@
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/word_list.hpp"
+#include "planner/commands/lint/compose_command.hpp"
 
 namespace planner::lint {
 namespace {
@@ -49,19 +50,6 @@ std::vector<Pipeline> pipelines_of(const std::string& commands) {
   return pipelines;
 }
 
-/// `at` is the index of the word after "compose". An unknown variable among the options may name files.
-std::optional<Rendering> read_compose_config(const Pipeline& words, std::size_t at) {
-  Rendering rendering{.files = {}, .by_compose = true};
-  for (; at < words.size(); ++at) {
-    const std::string& before = words[at - 1];
-    if (words[at] == "config" || words[at] == "convert") return rendering;
-    const bool is_plain = !words[at].starts_with('-') && !before.starts_with('-');
-    if (is_plain && words[at] != "?") break;
-    if (is_plain || before == "-f" || before == "--file") rendering.files.push_back(words[at]);
-  }
-  return std::nullopt;
-}
-
 /// `at` is the index of the word after "stack config".
 Rendering read_stack_config(const Pipeline& words, std::size_t at) {
   Rendering rendering;
@@ -98,10 +86,11 @@ void RenderedFiles::follow(const std::string& commands) {
       } else if (content) {
         if (words[at] == "|") written_["-"] = *content;
       } else if (before.ends_with("compose")) {
-        content = read_compose_config(words, at);
+        const ComposeCommand command = read_compose_command(std::span(words).subspan(at));
+        if (command.verb == "config" || command.verb == "convert") content = Rendering{command.files, true};
       } else if (before == "stack" && words[at] == "config") {
         content = read_stack_config(words, at + 1);
-      } else if (path != "?" && written_.contains(path)) {
+      } else if (written_.contains(path)) {
         content = written_.at(path);
       }
     }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <sstream>
 
 #include "planner/base/text/ascii.hpp"
@@ -22,15 +23,22 @@ std::string with_single_spaces(const std::string& text) {
 }
 
 /// Joins continued lines, also the options of a folded YAML text, and leaves out comments.
-std::vector<ScriptLine> lines_of_script(const std::string& script) {
+std::vector<ScriptLine> lines_of_script(const std::string& script, bool is_manual = false) {
   std::vector<ScriptLine> lines;
   std::istringstream input(script);
   int number = 0;
   bool continues = false;
+  std::string section;
   for (std::string line; std::getline(input, line);) {
     ++number;
+    const std::size_t indentation = line.find_first_not_of(" \t");
     line = with_single_spaces(line);
-    if (line.starts_with('#') || line.starts_with("//") || line.size() > kLongestCommand) continue;
+    if (line.starts_with("$ ")) line.erase(0, 2);  // This is the prompt in a manual.
+    if (line.size() > kLongestCommand) continue;
+    if (line.starts_with('#') && (indentation == 0 || is_manual)) section = line;
+    if (line.starts_with('#') || line.starts_with("//")) continue;
+    if (const std::size_t colon = line.find(':'); !is_manual && indentation == 0 && colon < line.find_first_of(" ="))
+      section = line.substr(0, colon);
     line.resize(std::min(line.find(" # "), line.size()));
     const bool is_more = continues || line.starts_with("-c ") || line.starts_with("-f ") || line.starts_with("--");
     continues = line.ends_with('\\');
@@ -38,7 +46,7 @@ std::vector<ScriptLine> lines_of_script(const std::string& script) {
     if (is_more && !lines.empty() && lines.back().text.size() < kLongestCommand)
       lines.back().text += " " + line;
     else
-      lines.push_back({number, line});
+      lines.push_back({number, line, indentation, section});
     // In YAML, a bar after a colon or a dash begins a text.
     continues = continues || (line.ends_with(" |") && !line.ends_with(": |") && !line.ends_with("- |") &&
                               lines.back().text.find(" config ") != std::string::npos && !line.starts_with('|'));
@@ -46,15 +54,56 @@ std::vector<ScriptLine> lines_of_script(const std::string& script) {
   return lines;
 }
 
+struct Assignment {
+  std::string name, value;
+  char sign = '=';  // It is the first character of =, :=, ?= or +=, or the colon of YAML.
+  bool is_exported = false;
+};
+
+std::optional<Assignment> assignment_in(std::string line) {
+  bool is_exported = false;
+  for (const std::string_view word : {"- ", "export ", "readonly ", "local "})
+    if (line.starts_with(word)) {
+      line.erase(0, word.size());
+      is_exported = is_exported || word == "export ";
+    }
+  const std::size_t end = line.find_first_not_of(kLettersOfNames), sign = line.find_first_not_of(' ', end);
+  if (end == 0 || sign == std::string::npos || line.find_first_of(":?+=", sign) != sign) return std::nullopt;
+  const std::size_t begin = std::min(line.find_first_not_of(":?+= ", sign), line.size());
+  std::string value = line.substr(begin, std::min(line.find(" &&", begin), line.find(';', begin)) - begin);
+  if (value.find(" docker") != std::string::npos && value.find("sudo docker") != 0 && !value.starts_with('"') &&
+      sign == end && line[sign] == '=')
+    return std::nullopt;  // It holds only for the command that follows it.
+  std::erase_if(value, [](char letter) { return letter == '"' || letter == '\''; });
+  return Assignment{line.substr(0, end), with_single_spaces(value), line[sign],
+                    is_exported || line.compare(sign, 2, ": ") == 0};
+}
+
 /// Has the variables of a shell script, a makefile or a CI file.
 class ScriptVariables {
  public:
-  explicit ScriptVariables(const std::vector<ScriptLine>& lines) {
-    for (const ScriptLine& line : lines) add_assignment(line.text);
+  ScriptVariables(const std::vector<ScriptLine>& lines, const model::Variables& given) : given_(given) {
+    for (const ScriptLine& line : lines) {
+      if (const std::optional<Assignment> assignment = assignment_in(line.text)) add(*assignment);
+      exports_all_ = exports_all_ || line.text == "export" || line.text.starts_with("set -a") ||
+                     line.text.starts_with("set -o allexport") || line.text.starts_with(".EXPORT_ALL_VARIABLES");
+      std::istringstream words(line.text.starts_with("export ") ? line.text : "");
+      for (std::string word; words >> word;) exported_.insert(word);
+    }
   }
 
-  /// Replaces $NAME, ${NAME}, ${NAME:-default}, $(NAME) and ${{ env.NAME }}. An unknown value becomes a question mark.
-  std::string expand(const std::string& text) const {
+  /// Takes the lines in their order. An assignment holds until its block ends.
+  void enter(const ScriptLine& line) {
+    std::erase_if(in_block_, [&](const auto& each) { return each.second.indentation > line.indentation; });
+    if (const std::optional<Assignment> assignment = assignment_in(line.text)) {
+      std::string value = expand(assignment->value);
+      in_block_.erase(assignment->name);
+      if (assignment->sign == '=' && !value.empty()) in_block_[assignment->name] = {std::move(value), line.indentation};
+    }
+  }
+
+  /// Replaces $NAME, ${NAME}, ${NAME:-default}, $(NAME) and ${{ env.NAME }}. Adds the names to `used`.
+  std::string expand(const std::string& text, std::set<std::string>* used = nullptr) const {
     std::string result;
     for (std::size_t at = 0; at < text.size() && result.size() < kLongestCommand;) {
       const bool is_template = text.compare(at, 2, "{{") == 0 || text.compare(at, 3, "${{") == 0;
@@ -66,41 +115,92 @@ class ScriptVariables {
       const std::size_t begin = std::min(text.find_first_not_of("${( ", at), text.size());
       const std::size_t end = std::min(
           has_brackets ? text.find_first_of("})", begin) : text.find_first_not_of(kLettersOfNames, begin), text.size());
-      result += value_of(with_single_spaces(text.substr(begin, end - begin)));
+      std::string inner = with_single_spaces(text.substr(begin, end - begin));
+      if (inner.starts_with("env.")) inner.erase(0, std::string_view("env.").size());
+      if (used != nullptr) used->insert(inner.substr(0, inner.find_first_not_of(kLettersOfNames)));
+      result += value_of(inner);
       at = std::max(at + 1, end + (is_template ? 2 : has_brackets ? 1 : 0));
     }
     return result;
   }
 
+  /// `line` is expanded, and has used the variables in `names`.
+  model::Variables environment_of(const std::string& line, std::set<std::string> names) const {
+    const auto is_for_docker = [](const std::string& name) {
+      return name.find("STACK") != std::string::npos || name.starts_with("COMPOSE_");
+    };
+    for (const auto& [name, value] : values_)
+      if (is_for_docker(name)) names.insert(name);
+    model::Variables environment;
+    for (const std::string& name : names)
+      if (exports_all_ || exported_.contains(name) || !values_.contains(name)) environment[name] = value_of(name);
+    std::istringstream words(line);
+    for (std::string word; words >> word;) {
+      std::erase_if(word, [](char letter) { return letter == '"' || letter == '\'' || letter == '@'; });
+      const std::string name = word.substr(0, word.find('='));
+      if (name != word && (is_for_docker(name) || names.contains(name)))
+        environment[name] = word.substr(name.size() + 1);
+    }
+    return environment;
+  }
+
  private:
-  std::string value_of(std::string name) const {
-    if (name.starts_with("env.")) name.erase(0, std::string_view("env.").size());
-    const std::size_t sign = std::min(name.find(":-"), name.find(":="));
-    if (const auto found = values_.find(name.substr(0, sign)); found != values_.end()) return found->second;
-    return sign == std::string::npos || text::is_digit(name.front()) ? "?" : name.substr(sign + 2);
+  struct BlockValue {
+    std::string value;
+    std::size_t indentation = 0;
+  };
+
+  /// `inner` is the text between the brackets.
+  std::string value_of(std::string inner) const {
+    const std::string name = inner.substr(0, inner.find_first_not_of(kLettersOfNames));
+    const std::string rest = inner.substr(name.size());
+    const bool has_default = rest.starts_with(":-") || rest.starts_with(":=");
+    if (has_default || rest.empty() || rest.starts_with('?') || rest.starts_with(":?")) {
+      if (const auto found = in_block_.find(name); found != in_block_.end()) return found->second.value;
+      for (const model::Variables* known : {&values_, &given_})
+        if (const auto found = known->find(name); found != known->end()) return found->second;
+      return has_default && !name.empty() && !text::is_digit(name.front()) ? rest.substr(2) : "?" + name;
+    }
+    std::ranges::replace_if(
+        inner, [](char letter) { return !text::is_ascii_alnum(letter); }, '_');
+    return "?" + inner;
   }
 
-  void add_assignment(std::string line) {
-    for (const std::string_view word : {"export ", "readonly ", "local "})
-      if (line.starts_with(word)) line.erase(0, word.size());
-    const std::size_t end = line.find_first_not_of(kLettersOfNames), sign = line.find_first_not_of(' ', end);
-    if (end == 0 || sign == std::string::npos || line.find_first_of(":?+=", sign) != sign) return;
-    const std::size_t begin = std::min(line.find_first_not_of(":?= ", sign), line.size());
-    std::string value = expand(with_single_spaces(line.substr(begin, line.find(" #", begin) - begin)));
-    std::erase_if(value, [](char letter) { return letter == '"' || letter == '\''; });
-    const auto [known, is_new] = values_.emplace(line.substr(0, end), value);
-    if (value.empty() || line[sign] == '+' || known->second != value) known->second = "?";
+  void add(const Assignment& assignment) {
+    if (assignment.is_exported) exported_.insert(assignment.name);
+    if (assignment.sign == '?' && given_.contains(assignment.name)) return;
+    const std::string value = expand(assignment.value);
+    const auto [known, is_new] = values_.emplace(assignment.name, value);
+    const auto is_compose = [](const std::string& each) {
+      return each == "docker compose" || each == "docker-compose";
+    };
+    if (is_compose(value) && is_compose(known->second)) return;  // A script takes whichever is installed.
+    if (value.empty() || assignment.sign == '+' || known->second != value) known->second = "?" + assignment.name;
   }
 
-  std::map<std::string, std::string> values_;
+  const model::Variables& given_;
+  model::Variables values_;
+  std::map<std::string, BlockValue> in_block_;
+  std::set<std::string> exported_;
+  bool exports_all_ = false;
 };
 
 }  // namespace
 
-std::vector<ScriptLine> expanded_lines(const std::string& script) {
-  std::vector<ScriptLine> lines = lines_of_script(script);
-  const ScriptVariables variables(lines);
-  for (ScriptLine& line : lines) line.text = variables.expand(line.text);
+bool is_makefile(const std::string& path) { return stackfile::name_has_word(path, " makefile justfile mk "); }
+
+std::vector<ScriptLine> expanded_lines(const std::string& path, const std::string& script,
+                                       const model::Variables& given) {
+  std::vector<ScriptLine> lines = lines_of_script(script, path.ends_with(".md"));
+  ScriptVariables variables(lines, given);
+  const bool runs_in_order = !is_makefile(path);
+  for (ScriptLine& line : lines) {
+    if (runs_in_order) variables.enter(line);
+    std::set<std::string> used;
+    line.text = variables.expand(line.text, &used);
+    if (line.text.find("stack ") != std::string::npos || line.text.find("compose ") != std::string::npos)
+      line.environment = variables.environment_of(line.text, std::move(used));
+  }
   return lines;
 }
 
