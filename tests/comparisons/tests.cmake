@@ -19,6 +19,7 @@ foreach(name known_fixes known_moves known_questions known_recipe_files)
   add_script_test(${name} PROGRAM git COMMAND comparisons/advice/${name}.py ${SWARMPLAN})
 endforeach()
 foreach(name several_stacks named_stacks environments repositories second_plan one_answer first_day
+    project_commands
     init_for_compose init_for_swarm init_with_files quiet_init first_week manual_tasks converted_stacks named_keys)
   add_script_test(${name} PROGRAM git COMMAND comparisons/advice/${name}.py ${SWARMPLAN})
 endforeach()

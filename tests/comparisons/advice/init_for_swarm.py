@@ -48,7 +48,8 @@ class DeployLines(InOwnFolder):
                 self.assertIn(f"# as in {script}:".encode(), done.stdout)
 
     def test_a_name_that_the_text_does_not_show_is_a_guess(self):
-        for text in ('docker stack deploy -c ops/base.yml "$1"', "N=a\nN=b\ndocker stack deploy -c ops/base.yml $N",
+        for text in ('docker stack deploy -c ops/base.yml "$1"',
+                     "N=a\nif x; then\n  N=b\nfi\ndocker stack deploy -c ops/base.yml $N",
                      ". ./.env\ndocker stack deploy -c ops/base.yml ${N:-a}",
                      "N=a\nN+=b\ndocker stack deploy -c ops/base.yml $N"):
             write("up.sh", text)

@@ -109,30 +109,16 @@ class NamedFiles(InOwnFolder):
 
 
 class Alternatives(InOwnFolder):
-    def test_each_printed_command_works_right_after_init(self):
+    def test_a_printed_command_works_right_after_init(self):
         stack_file("my app/compose.yaml", web=PLAIN, db=database())
-        stack_file("my app/compose.direct.yaml", web=PORT)
-        stack_file("my app/compose.whole.yaml", web=PLAIN, db=database())
         stack_file("my app/extra/tls.yaml", web=PORT)
-        stack_file("my app/compose.dev.yaml", web=PORT)
-        stack_file("my app/examples/compose.yaml", web=PLAIN)
-        path, results = "my app/spec.toml", []
-        for command in alternatives(path):
-            self.assertEqual(files_of(path), ["compose.yaml"])
-            run(command)
-            swarmplan("report", path)
-            results.append(files_of(path))
-            os.remove(path)
-            swarmplan("init", path)
-        self.assertCountEqual(results, [["compose.yaml", "compose.direct.yaml"], ["compose.whole.yaml"],
-                                        ["compose.yaml", "extra/tls.yaml"], ["compose.yaml", "compose.dev.yaml"]])
-
-    def test_a_file_that_only_adds_a_service_is_offered_with_its_base(self):
-        stack_file("compose.yaml", web=PLAIN)
-        for path in "compose.postgres.yaml", "extras/postgres.yaml":
-            stack_file(path, db=database())
-            self.assertEqual(alternatives("-")[0], f"swarmplan init -f compose.yaml -f {path} -")
-            os.remove(path)
+        write("my app/README.md", "    docker compose up\n    docker compose -f compose.yaml -f extra/tls.yaml up\n")
+        path = "my app/spec.toml"
+        [command] = alternatives(path)
+        self.assertEqual(files_of(path), ["compose.yaml"])
+        run(command)
+        swarmplan("report", path)
+        self.assertEqual(files_of(path), ["compose.yaml", "extra/tls.yaml"])
 
     def test_no_word_in_a_name_wins(self):
         stack_file("stack.yml", web=WEB)
@@ -140,13 +126,9 @@ class Alternatives(InOwnFolder):
             stack_file(f"stack.{name}.yml", web=PORT)
             if name != "prod":
                 self.assertEqual(list(stacks_of().values()), ["stack.yml"])
-        self.assertEqual(len(alternatives()), 3)
-
-    def test_a_spec_without_a_stack_gets_commands_too(self):
-        stack_file("a.yml", web=PLAIN)
-        stack_file("b.yml", web=PLAIN)
-        run(alternatives()[1])
-        self.assertEqual(files_of(), ["b.yml"])
+        said = swarmplan("init").stderr.decode()
+        self.assertRegex(said, "skipped stack.prod.yml, stack.swarm.yml and stack.cluster.yml")
+        self.assertIn("run swarmplan init with -f before each file", said)
 
     def test_parts_are_offered_together(self):
         write("shop.yml", "services: {web: {image: a, networks: [inner], deploy: {mode: global}}}\n")
@@ -164,12 +146,6 @@ class Alternatives(InOwnFolder):
         run(alternatives()[0])
         self.assertEqual(files_of(), ["parts/a.yml", "parts/b.yml", "parts/db.yml"])
 
-    def test_files_that_would_be_refused_are_not_offered(self):
-        stack_file("compose.yaml", web=PLAIN)
-        stack_file("compose.direct.yaml", web=PORT)
-        write("compose.other.yaml", "services: {web: {networks: [undefined]}}")
-        self.assertEqual(alternatives("-"), ["swarmplan init -f compose.yaml -f compose.direct.yaml -"])
-
     def test_a_guess_gives_way_to_a_deployed_stack_with_its_port(self):
         for name, ports in ("shop", ["80:80"]), ("old", ["80:80"]), ("wiki", ["81:80"]):
             stack_file(f"{name}/stack.yml", **{name: {**WEB, "ports": ports}})
@@ -186,8 +162,9 @@ class Alternatives(InOwnFolder):
             stack_file(path, web=WEB)
         for name in "aws", "gcp":
             stack_file(f"mail/stack.{name}.yml", web=PORT)
-        self.assertEqual(alternatives(), [f'under [stacks.mail]: files = ["mail/stack.yml", "mail/stack.{name}.yml"]'
-                                          for name in ("aws", "gcp")])
+        write("up.sh", "".join(f"docker stack deploy -c mail/stack.yml -c mail/stack.{name}.yml mail\n"
+                               for name in ("aws", "gcp")))
+        self.assertEqual(alternatives(), ['under [stacks.mail]: files = ["mail/stack.yml", "mail/stack.gcp.yml"]'])
 
     def test_a_deploy_line_leaves_only_the_lines_that_disagree(self):
         stack_file("stack.yml", web=WEB)

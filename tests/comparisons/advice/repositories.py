@@ -84,10 +84,11 @@ class Lint(InOwnFolder):
         self.assertEqual(sorted(found), sorted(findings("nodes.toml", *given, code=1)))
         self.assertEqual(sorted(found), sorted(findings("cluster.toml", "b/stack.yml", code=1)))
 
-    def test_an_override_needs_evidence_and_must_be_found(self):
+    def test_an_override_is_excused_unless_it_is_deployed_alone_or_named(self):
         stack_file("a/stack.aws.yml", web=OVERRIDE)
+        write("up.sh", "docker stack deploy -c a/stack.aws.yml a\n")
         findings(".", code=1)
-        write("a/stack.yml.j2", "services: {{ services }}\n")
+        write("up.sh", "")
         self.assertEqual(findings("."), [hint("a/stack.aws.yml")])
         findings("a/stack.aws.yml", code=1)
         stack_file("a/stack.aws.yml", web={**OVERRIDE, "prots": ["80:80"]})
