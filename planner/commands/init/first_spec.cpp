@@ -119,7 +119,9 @@ class SpecWriter {
     }
     if (found_.stacks.empty())
       for (const lint::DeployLine& rival : found_.compose.rivals) spec_.alternatives.push_back({rival.files, ""});
-    if (!found_.skipped.empty() && spec_.alternatives.empty() && found_.deployed_by.empty() && !has_several)
+    const auto has_services = [](const auto& reason) { return !reason.first.starts_with("not checked"); };
+    if (std::ranges::any_of(found_.skipped, has_services) && spec_.alternatives.empty() && found_.deployed_by.empty() &&
+        !has_several)
       spec_.notes.emplace_back("To use other files, remove the spec, and run swarmplan init with -f before each file.");
   }
 

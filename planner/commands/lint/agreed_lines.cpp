@@ -41,7 +41,8 @@ class LineList {
       if (const auto other = by_file_.find(file); other != by_file_.end()) rival = other->second;
     }
     if (rival && !shares_only_base(line, agreed[*rival])) return settle(line, services, *rival);
-    agreed.push_back({line.stack, {}, {}, line.place(), line.place_of_name(), "", rival.has_value()});
+    agreed.push_back(
+        {line.stack, {}, {}, line.place(), line.place_of_name(), "", line.is_in_manual(), rival.has_value()});
     extend(agreed.size() - 1, line, services);
   }
 

@@ -13,8 +13,9 @@ struct AgreedLine {
   std::string stack;  // The name is empty if no line shows it.
   std::vector<std::string> files;
   std::set<std::string> services;
-  std::string place, place_of_name;                   // The second is empty if the name is a guess.
-  std::string name_variable = {};                     // as in DeployLine
+  std::string place, place_of_name;  // The second is empty if the name is a guess.
+  std::string name_variable = {};    // as in DeployLine
+  bool is_in_manual = false;
   bool is_variant = false;                            // It has the same base as an earlier stack.
   std::vector<std::vector<std::string>> rivals = {};  // These are the files of the lines that lost against this one.
 };

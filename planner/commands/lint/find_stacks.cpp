@@ -8,16 +8,13 @@
 #include <set>
 
 #include "planner/base/docker/names.hpp"
-#include "planner/base/text/ascii.hpp"
 #include "planner/base/text/path.hpp"
-#include "planner/base/text/word_list.hpp"
 #include "planner/commands/lint/agreed_lines.hpp"
 #include "planner/commands/lint/found_files.hpp"
 #include "planner/commands/lint/incomplete_files.hpp"
 #include "planner/commands/lint/parts_of_stack.hpp"
 #include "planner/commands/lint/script_paths.hpp"
-#include "planner/input/stackfile/moved_service.hpp"
-#include "planner/input/stackfile/read_stack.hpp"
+#include "planner/commands/lint/stack_candidates.hpp"
 #include "planner/input/stackfile/stack_names.hpp"
 
 namespace planner::lint {
@@ -25,176 +22,11 @@ namespace {
 
 using stackfile::name_has_word;
 
-constexpr const char* kTemplates = "templates; render them, and list the result";
-constexpr const char* kTrials = "not used: named like a test, an example or another environment";
 constexpr const char* kVariants = "not used: variants or overrides; add those that you deploy";
 constexpr const char* kUnused = "not used; add those that you deploy";
 constexpr const char* kWithoutBase = "not complete without another file";
 constexpr const char* kPortTaken = "not used: another stack publishes the same port";
-constexpr const char* kJobs = "jobs that run once";
 constexpr const char* kParts = "parts of one stack; list them all in one table, or list the merged file";
-constexpr std::string_view kTrialWords =
-    " archive archived bak demo deprecated e2e example examples fixtures k8s kubernetes old sample samples test tests ";
-
-using PublishedPorts = std::set<std::pair<int, std::string>>;
-
-struct StackCandidate {
-  std::string path, subject;
-  std::set<std::string> services = {}, without_image = {};
-  PublishedPorts ports = {};  // No other stack can publish them.
-  bool for_swarm = true;      // It has something that only a Swarm reads.
-  bool fits_swarm = false;    // It has nothing that only Compose reads.
-  bool has_restart = false;   // Only Compose reads that key, but many stack files have it too.
-  std::vector<std::string> recipes = {};
-  Definitions definitions = {};
-
-  bool is_whole() const { return without_image.empty() && !name_has_word(path, " override "); }
-  bool extends_name_of(const StackCandidate& base) const {
-    const std::string stem = stackfile::stem_of(base.path), own = stackfile::stem_of(path);
-    return own.starts_with(stem + ".") || own.starts_with(stem + "-") || own.starts_with(stem + "_");
-  }
-  bool shares_service(const StackCandidate& other) const {
-    return std::ranges::any_of(services, [&](const std::string& name) { return other.services.contains(name); });
-  }
-};
-
-using Variants = std::vector<const StackCandidate*>;
-
-/// The recipes follow the files whose comments name them.
-std::vector<std::string> paths_of(const Variants& files) {
-  std::vector<std::string> paths;
-  for (const StackCandidate* file : files) paths.push_back(file->path);
-  for (const StackCandidate* file : files)
-    for (const std::string& recipe : file->recipes)
-      if (std::ranges::count(paths, recipe) == 0) paths.push_back(recipe);
-  return paths;
-}
-
-bool has_port_among(const Variants& files, const PublishedPorts& taken) {
-  return std::ranges::any_of(files, [&](const StackCandidate* file) {
-    return std::ranges::any_of(file->ports, [&](const auto& port) { return taken.contains(port); });
-  });
-}
-
-bool is_in_examples(const std::string& path) {
-  for (std::string folder = text::folder_of(path); !folder.empty(); folder = text::folder_of(folder)) {
-    folder.pop_back();
-    const std::vector<std::string> words = stackfile::words_of_name(folder.substr(folder.rfind('/') + 1));
-    if (words.size() == 1 && text::is_listed(words.front(), kTrialWords)) return true;
-  }
-  return false;
-}
-
-bool is_named_for_trials(const std::string& path) {
-  const bool has_word = name_has_word(path, stackfile::kOtherEnvironments) || name_has_word(path, " bak old ") ||
-                        text::lower_case(stackfile::stem_of(path)).find(" copy") != std::string::npos;
-  return has_word && stackfile::words_of_name(stackfile::stem_of(path)).size() > 1;
-}
-
-/// A script deploys a file such as docker-compose.import.yml into another stack for a moment.
-bool is_extra_job(const std::string& path, const stackfile::StackFile& file) {
-  const auto runs_once = [](const model::Service& each) {
-    return each.image.is_given() && each.restart_condition() == "none";
-  };
-  return stackfile::stem_of(path).find('.') != std::string::npos && std::ranges::all_of(file.services, runs_once);
-}
-
-/// `file` is null if the text is not YAML. Such a stack is listed, so that its error is seen.
-StackCandidate candidate_of(const std::string& path, const std::string& text, const stackfile::StackFile* file) {
-  StackCandidate candidate{path, stackfile::subject_of(path)};
-  if (file == nullptr) return candidate;
-  candidate.for_swarm = recognize_services(*file).kind == FoundKind::stack;
-  candidate.definitions.add(*file);
-  const yaml::YamlValue* version = file->root.get("version");
-  candidate.fits_swarm = version == nullptr || version->text.starts_with("3");
-  for (const yaml::YamlField& service : stackfile::written_services(*file)) {
-    candidate.services.insert(service.key);
-    const auto has = [&](std::string_view key) { return service.value.get(key) != nullptr; };
-    if (!has("image")) candidate.without_image.insert(service.key);
-    if (has("restart")) candidate.has_restart = true;
-    for (const std::string_view key : {"build", "container_name", "extends", "network_mode", "privileged", "profiles"})
-      if (has(key) && !has("deploy")) candidate.fits_swarm = false;
-  }
-  for (const model::Service& service : file->services)
-    for (const model::PortMapping& port : service.ports)
-      if (port.published && !port.is_assumed() && (!port.is_host() || service.is_global()))
-        candidate.ports.emplace(*port.published, *port.protocol);
-  const model::GivenStack given{path, text};
-  for (const stackfile::MovedService& moved : stackfile::services_moved_from({&given, 1}))
-    candidate.recipes.push_back(moved.file);
-  return candidate;
-}
-
-StackCandidate read_candidate(const std::string& path, const std::string& text) {
-  const std::optional<stackfile::StackFile> file = stackfile::read_stack_file(text, path).stack;
-  return candidate_of(path, text, file ? &*file : nullptr);
-}
-
-std::vector<StackCandidate> read_candidates(const text::Sources& sources, const IncompleteFiles& incomplete,
-                                            FoundStacks& found) {
-  std::vector<StackCandidate> candidates;
-  for (const auto& [path, text] : sources) {
-    if (text.find("services") == std::string::npos) continue;
-    const bool is_template = has_template_syntax(text);
-    const std::optional<stackfile::StackFile> file = stackfile::read_stack_file(text, path).stack;
-    if (file && !is_template ? file->services.empty() || recognize_services(*file).kind == FoundKind::other
-                             : text.find("services:") == std::string::npos || !is_meant_for_docker(path, text))
-      continue;
-    if (is_in_examples(path) || is_named_for_trials(path))
-      found.skipped[kTrials].push_back(path);
-    else if (is_template || !incomplete.why_template(path, file ? &*file : nullptr).empty())
-      found.skipped[kTemplates].push_back(path);
-    else if (file && is_extra_job(path, *file))
-      found.skipped[kJobs].push_back(path);
-    else
-      candidates.push_back(candidate_of(path, text, file ? &*file : nullptr));
-  }
-
-  std::set<std::string> recipes;
-  for (const StackCandidate& each : candidates) recipes.insert(each.recipes.begin(), each.recipes.end());
-  std::erase_if(candidates, [&](const StackCandidate& each) { return recipes.contains(each.path); });
-  return candidates;
-}
-
-bool is_variant_of(const StackCandidate& file, const StackCandidate& base) {
-  if (file.subject == base.subject) return file.shares_service(base) || !file.is_whole();
-  return file.shares_service(base) && (file.extends_name_of(base) || (!file.is_whole() && base.subject.empty()));
-}
-
-/// The first file of each group has the shortest name among those that are whole, if any is.
-std::vector<Variants> group_variants(std::vector<StackCandidate>& candidates) {
-  std::ranges::stable_sort(candidates, {}, [](const StackCandidate& each) {
-    return std::tuple(text::folder_of(each.path), !each.is_whole(), each.path.size());
-  });
-  std::vector<Variants> groups;
-  std::size_t first_of_folder = 0;
-  for (const StackCandidate& file : candidates) {
-    if (!groups.empty() && text::folder_of(groups.back().front()->path) != text::folder_of(file.path))
-      first_of_folder = groups.size();
-    const std::span<Variants> near = std::span(groups).subspan(first_of_folder);
-    const auto group =
-        std::ranges::find_if(near, [&](const Variants& each) { return is_variant_of(file, *each.front()); });
-    (group == near.end() ? groups.emplace_back() : *group).push_back(&file);
-  }
-  return groups;
-}
-
-/// Returns the base, unless exactly one other file of the group is for a Swarm. That one replaces it or adds to it.
-Variants deployed_of(const Variants& group) {
-  const StackCandidate* base = group.front();
-  Variants others;
-  for (const StackCandidate* file : std::span(group).subspan(1)) {
-    const bool is_only_addition = group.size() == 2 && !file->is_whole() && !name_has_word(file->path, " local ");
-    if (file->for_swarm && (file->subject == base->subject || is_only_addition)) others.push_back(file);
-  }
-  if (others.empty() || (others.size() > 1 && base->for_swarm)) return {base};
-
-  const StackCandidate* other = others.front();
-  if (other->is_whole() && !other->extends_name_of(*base)) return {base->for_swarm ? base : other};
-  if (other->is_whole() && std::ranges::includes(other->services, base->services)) return {other};
-  const bool adds = others.size() == 1 && std::ranges::includes(base->services, other->without_image);
-  return adds ? Variants{base, other} : Variants{base};
-}
 
 /// A name that is too long for its services loses its first words.
 std::string free_stack_name(const std::string& first_file, const std::set<std::string>& services,
@@ -328,7 +160,11 @@ class StackFinder {
       if (!is_second) taken_.insert(line.stack);
       (is_second ? second_stacks_ : first_stacks).push_back(std::move(line));
     }
-    for (const AgreedLine& line : first_stacks) add_stack_of(line);
+    for (const AgreedLine& line : first_stacks)
+      if (line.is_in_manual && has_port_among(files_of(line), deployed_ports_))  // A manual may offer alternatives.
+        second_stacks_.push_back(line);
+      else
+        add_stack_of(line);
   }
 
   void add_stack_of(const AgreedLine& line) {
@@ -356,35 +192,52 @@ class StackFinder {
     return files;
   }
 
-  /// A stack for another environment is for another Swarm if its name or a port is taken, or if this one lacks it.
+  /// Returns a clause that says why a stack for a second environment is not for this Swarm, or else null.
+  const char* why_elsewhere(const AgreedLine& line) const {
+    const auto repeats_services = [&](const auto& stack) { return have_common_service(stack.second, line.services); };
+    if (found_.services.contains(line.stack)) return "another stack has that name";
+    if (line.stack.empty() && std::ranges::any_of(found_.services, repeats_services))
+      return "another stack has those services";
+    if (has_port_among(files_of(line), deployed_ports_) || has_port_among(files_of(line), guessed_ports_))
+      return "another stack publishes the same port";
+    if (has_running_stacks() && !found_.stacks.empty() && !repository_.for_spec->running.contains(line.stack))
+      return "this Swarm does not run it";
+    return nullptr;
+  }
+
   void add_second_stacks() {
     for (const AgreedLine& line : second_stacks_) {
-      const Variants files = files_of(line);
-      const bool is_absent =
-          has_running_stacks() && !found_.stacks.empty() && !repository_.for_spec->running.contains(line.stack);
-      const char* why = found_.services.contains(line.stack) ? "another stack has that name"
-                        : has_port_among(files, deployed_ports_) || has_port_among(files, guessed_ports_)
-                            ? "another stack publishes the same port"
-                        : is_absent ? "this Swarm does not run it"
-                                    : nullptr;
       const std::string what = what_line_deploys(line.place, line.files, line.stack);
-      if (why != nullptr) {
+      if (const char* why = why_elsewhere(line)) {
         found_.notes.push_back(
-            fmt::format("{}, but {}. If that is another Swarm, give it a spec of its own.", what, why));
+            fmt::format("{}, but {}. If it is for another Swarm, give it a spec of its own.", what, why));
         found_.choices.push_back({line.files, found_.stacks.size() == 1 ? found_.stacks.front().files.front() : ""});
         continue;
       }
       if (!found_.stacks.empty())
-        found_.notes.push_back(fmt::format("{}. If that is another Swarm, remove it from the list.", what));
+        found_.notes.push_back(fmt::format("{}. If it is for another Swarm, remove it from the list.", what));
       taken_.insert(line.stack);
       add_stack_of(line);
     }
   }
 
+  /// A line that has none of the services of the top folder's Compose file starts a tool, and not the application.
+  bool starts_other_services(const DeployLine& line, const std::string& compose_file) const {
+    const auto base = in_reach_.find(compose_file);
+    return base != in_reach_.end() && line.script != ".env" &&
+           std::ranges::none_of(line.files, [&](const std::string& path) {
+             return in_reach_.contains(path) && in_reach_.at(path).shares_service(base->second);
+           });
+  }
+
   /// `docker compose up` is often only for development, so it replaces a guessed stack only if it adds to its files.
   void choose_compose_files() {
-    const bool has_compose_file = !ScriptPaths(repository_.yaml_files).default_files("").empty();
-    std::erase_if(up_lines_, [&](const DeployLine& line) { return std::ranges::any_of(line.files, is_in_examples); });
+    const std::vector<std::string> usual = ScriptPaths(repository_.yaml_files).default_files("");
+    const bool has_compose_file = !usual.empty();
+    std::erase_if(up_lines_, [&](const DeployLine& line) {
+      return std::ranges::any_of(line.files, is_in_examples) ||
+             (has_compose_file && starts_other_services(line, usual.front()));
+    });
     ComposeStart start = choose_compose_start(std::move(up_lines_), has_compose_file);
     const auto adds_to_guesses = [&](const DeployLine& line) {
       const auto is_in_line = [&](const StackCandidate* file) {

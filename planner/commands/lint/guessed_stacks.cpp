@@ -36,7 +36,13 @@ bool add_guessed_findings(const StackJudge& judge, const std::vector<StackFiles>
 
 void add_findings_of_folders(const StackJudge& judge, const LintInput& input, const text::Sources& sources,
                              const std::vector<std::string>& of_specs, Linted& linted) {
-  const std::set<std::string> deployed(of_specs.begin(), of_specs.end()), found(input.found.begin(), input.found.end());
+  std::set<std::string> deployed(of_specs.begin(), of_specs.end());
+  const std::set<std::string> found(input.found.begin(), input.found.end());
+  // Compose completes these files, so none of them is a stack as it is written.
+  for (const ProjectCommand& command : input.commands)
+    if (command.kind != ProjectCommand::Kind::deploy)
+      deployed.insert(command.files.begin() + (command.kind == ProjectCommand::Kind::compose_up ? 1 : 0),
+                      command.files.end());
   const auto is_left_out = [&](const StackFiles& stack) {
     const auto is_taken = [&](const std::string& file) { return deployed.contains(file) || !sources.contains(file); };
     const std::string& first = stack.files.front();

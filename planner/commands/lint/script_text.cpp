@@ -60,7 +60,22 @@ struct Assignment {
   bool is_exported = false;
 };
 
-std::optional<Assignment> assignment_in(std::string line) {
+/// Returns the length of the first word of the shell, which may have spaces inside quotes and brackets.
+std::size_t length_of_word(const std::string& text) {
+  char quote = 0;
+  int depth = 0;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const char letter = text[at];
+    if (letter == quote || (quote == 0 && (letter == '"' || letter == '\'' || letter == '`')))
+      quote = quote == 0 ? letter : '\0';
+    if (letter == '(' || letter == '{') ++depth;
+    if (letter == ')' || letter == '}') --depth;
+    if (quote == 0 && depth <= 0 && (letter == ' ' || letter == ';')) return at;
+  }
+  return text.size();
+}
+
+std::optional<Assignment> assignment_in(std::string line, bool in_makefile) {
   bool is_exported = false;
   for (const std::string_view word : {"- ", "export ", "readonly ", "local "})
     if (line.starts_with(word)) {
@@ -70,10 +85,14 @@ std::optional<Assignment> assignment_in(std::string line) {
   const std::size_t end = line.find_first_not_of(kLettersOfNames), sign = line.find_first_not_of(' ', end);
   if (end == 0 || sign == std::string::npos || line.find_first_of(":?+=", sign) != sign) return std::nullopt;
   const std::size_t begin = std::min(line.find_first_not_of(":?+= ", sign), line.size());
-  std::string value = line.substr(begin, std::min(line.find(" &&", begin), line.find(';', begin)) - begin);
-  if (value.find(" docker") != std::string::npos && value.find("sudo docker") != 0 && !value.starts_with('"') &&
-      sign == end && line[sign] == '=')
-    return std::nullopt;  // It holds only for the command that follows it.
+  std::string value = line.substr(begin);
+  if (!in_makefile && line[sign] == '=' && sign == end) {
+    const std::size_t length = length_of_word(value);
+    const std::size_t next = value.find_first_not_of(' ', length);
+    if (!is_exported && next != std::string::npos && value[next] != ';' && value[next] != '&')
+      return std::nullopt;  // It holds only for the command that follows it.
+    value = value.starts_with('(') ? value.substr(1, length - 2) : value.substr(0, length);  // An array has brackets.
+  }
   std::erase_if(value, [](char letter) { return letter == '"' || letter == '\''; });
   return Assignment{line.substr(0, end), with_single_spaces(value), line[sign],
                     is_exported || line.compare(sign, 2, ": ") == 0};
@@ -82,9 +101,10 @@ std::optional<Assignment> assignment_in(std::string line) {
 /// Has the variables of a shell script, a makefile or a CI file.
 class ScriptVariables {
  public:
-  ScriptVariables(const std::vector<ScriptLine>& lines, const model::Variables& given) : given_(given) {
+  ScriptVariables(const std::vector<ScriptLine>& lines, const model::Variables& given, bool in_makefile)
+      : given_(given), in_makefile_(in_makefile) {
     for (const ScriptLine& line : lines) {
-      if (const std::optional<Assignment> assignment = assignment_in(line.text)) add(*assignment);
+      if (const std::optional<Assignment> assignment = assignment_in(line.text, in_makefile)) add(*assignment);
       exports_all_ = exports_all_ || line.text == "export" || line.text.starts_with("set -a") ||
                      line.text.starts_with("set -o allexport") || line.text.starts_with(".EXPORT_ALL_VARIABLES");
       std::istringstream words(line.text.starts_with("export ") ? line.text : "");
@@ -92,10 +112,11 @@ class ScriptVariables {
     }
   }
 
-  /// Takes the lines in their order. An assignment holds until its block ends.
+  /// Takes the lines in their order. An assignment holds until its block ends, except in a makefile.
   void enter(const ScriptLine& line) {
+    if (in_makefile_) return;
     std::erase_if(in_block_, [&](const auto& each) { return each.second.indentation > line.indentation; });
-    if (const std::optional<Assignment> assignment = assignment_in(line.text)) {
+    if (const std::optional<Assignment> assignment = assignment_in(line.text, false)) {
       std::string value = expand(assignment->value);
       in_block_.erase(assignment->name);
       if (assignment->sign == '=' && !value.empty()) in_block_[assignment->name] = {std::move(value), line.indentation};
@@ -155,7 +176,7 @@ class ScriptVariables {
     const std::string name = inner.substr(0, inner.find_first_not_of(kLettersOfNames));
     const std::string rest = inner.substr(name.size());
     const bool has_default = rest.starts_with(":-") || rest.starts_with(":=");
-    if (has_default || rest.empty() || rest.starts_with('?') || rest.starts_with(":?")) {
+    if (has_default || rest.empty() || rest == "[@]" || rest.starts_with('?') || rest.starts_with(":?")) {
       if (const auto found = in_block_.find(name); found != in_block_.end()) return found->second.value;
       for (const model::Variables* known : {&values_, &given_})
         if (const auto found = known->find(name); found != known->end()) return found->second;
@@ -179,6 +200,7 @@ class ScriptVariables {
   }
 
   const model::Variables& given_;
+  bool in_makefile_;
   model::Variables values_;
   std::map<std::string, BlockValue> in_block_;
   std::set<std::string> exported_;
@@ -192,10 +214,9 @@ bool is_makefile(const std::string& path) { return stackfile::name_has_word(path
 std::vector<ScriptLine> expanded_lines(const std::string& path, const std::string& script,
                                        const model::Variables& given) {
   std::vector<ScriptLine> lines = lines_of_script(script, path.ends_with(".md"));
-  ScriptVariables variables(lines, given);
-  const bool runs_in_order = !is_makefile(path);
+  ScriptVariables variables(lines, given, is_makefile(path));
   for (ScriptLine& line : lines) {
-    if (runs_in_order) variables.enter(line);
+    variables.enter(line);
     std::set<std::string> used;
     line.text = variables.expand(line.text, &used);
     if (line.text.find("stack ") != std::string::npos || line.text.find("compose ") != std::string::npos)

@@ -127,7 +127,7 @@ class Alternatives(InOwnFolder):
             if name != "prod":
                 self.assertEqual(list(stacks_of().values()), ["stack.yml"])
         said = swarmplan("init").stderr.decode()
-        self.assertRegex(said, "skipped stack.prod.yml, stack.swarm.yml and stack.cluster.yml")
+        self.assertRegex(said, "skipped stack.prod.yml, stack.swarm.yml, stack.cluster.yml")
         self.assertIn("run swarmplan init with -f before each file", said)
 
     def test_parts_are_offered_together(self):

@@ -45,6 +45,8 @@ class ComposeUp(InOwnFolder):
                              "dev:\n\tdocker compose -f compose.yml -f compose.other.yml up"},
                 {"start.sh": 'if a; then\n  DC="docker compose"\nelse\n  DC=docker-compose\nfi\n'
                              '$DC -f compose.yml -f ops/data.yml up -d "$@"'},
+                {"start.sh": 'FILES=(-f compose.yml -f ops/data.yml)\ndocker compose "${FILES[@]}" up'},
+                {"start.sh": f'TAG="$TAG" \\\n  {UP}'},
                 {"start.sh": "export COMPOSE_FILE=compose.yml:ops/data.yml\ndocker compose pull && docker compose up"},
                 {"start.sh": "COMPOSE_FILE=compose.yml:ops/data.yml docker --context a compose up"},
                 {"ops/deploy.sh": 'cd "$(dirname "$0")"\ndocker compose -f ../compose.yml -f data.yml up -d'},
@@ -61,6 +63,7 @@ class ComposeUp(InOwnFolder):
                         {"README.md": f"## Development\n\n    {UP}"}, {"CONTRIBUTING.md": f"    {UP}"},
                         {"README.md": f"    docker compose up\n\nWith a database:\n\n    {UP}"},
                         {"README.md": "    " + UP.replace("docker", "podman")}, {"ops/README.md": f"    {UP}"},
+                        {"deploy.sh": "docker compose -f compose.other.yml up"},
                         {"start.sh": f"echo {UP}"}, {"start.sh": UP.replace(" up", " down")},
                         {"start.sh": UP.replace(" up", " $MORE up")}, {".github/workflows/main.yml": f"run: {UP}"}]:
             self.assertEqual(spec_with(scripts)["stack"]["compose"], ["compose.yml"], scripts)
@@ -89,7 +92,7 @@ class ComposeUp(InOwnFolder):
     def test_the_command_decides_the_name_and_the_env_file(self):
         write(".env", "COMPOSE_PROJECT_NAME=usual\n")
         write("live.env", "COMPOSE_PROJECT_NAME=live\n")
-        stack_file("wiki/compose.yml", wiki=PLAIN)
+        stack_file("wiki/compose.yml", web=PLAIN)
         for command, name, env_file in [("docker compose up", "usual", ".env"),
                                         ("docker compose -p shop up", "shop", ".env"),
                                         ("COMPOSE_PROJECT_NAME=shop docker compose up", "shop", ".env"),
@@ -127,6 +130,19 @@ class Stacks(InOwnFolder):
             stack_file(f"stack.{name}.yml", web={**WEB, "ports": ["80:80"]})
         self.assertEqual(list(stacks_with({"README.md": f"    {DEPLOY} stack.staging.yml shop"}).values()),
                          ["stack.production.yml"])
+
+    def test_a_second_environment_without_a_name_is_not_listed(self):
+        for name in "prod", "qa":
+            stack_file(f"stack.{name}.yml", web=WEB)
+        self.assertEqual(list(stacks_with({"up.sh": f"{DEPLOY} stack.qa.yml $A\n{DEPLOY} stack.prod.yml $A"}).values()),
+                         ["stack.prod.yml"])
+
+    def test_the_stacks_of_a_manual_that_publish_one_port_are_alternatives(self):
+        for name in "ab":
+            stack_file(f"{name}.yml", **{name: {**WEB, "ports": ["80:80"]}})
+        lines = f"    {DEPLOY} a.yml a\n    {DEPLOY} b.yml b"
+        self.assertEqual(stacks_with({"README.md": lines}), {"a": "a.yml"})
+        self.assertEqual(stacks_with({"up.sh": lines}), {"a": "a.yml", "b": "b.yml"})
 
     def test_an_assignment_holds_until_its_block_ends(self):
         stack_file("a.yml", web=WEB)
@@ -169,7 +185,7 @@ class NameVariable(InOwnFolder):
         self.assertNotIn("Add the pins below", read("plan/NEXT.md"))
 
     def test_the_name_wins_over_the_shell(self):
-        write("cluster.toml", '[a]\nmanagers = 1\n[stack]\nname_variable = "APP"\n'
+        write("cluster.toml", '[fra.a]\nmanagers = 1\n[stack]\nname_variable = "APP"\n'
                               '[stacks.shop]\ncompose = "stack.yml"\n')
         printed = swarmplan("stack", "--values", env={**os.environ, "APP": "other", "PASSWORD": "a"}).stdout
         self.assertIn(b"node.labels.shop.data", printed)
