@@ -96,7 +96,8 @@ class StackFinder {
     mark_trees_for_compose();
     for (const Variants& group : group_variants(candidates_)) choose_from(group);
     skip_parts(unread != lines_.end());
-    if (repository_.for_spec && found_.stacks.empty() && second_stacks_.empty()) choose_compose_files();
+    const bool deploys_stacks = !found_.stacks.empty() || !second_stacks_.empty() || unread != lines_.end();
+    if (repository_.for_spec && !deploys_stacks) choose_compose_files();
     for (const Variants& files : guessed_) add_guessed(files);
     add_second_stacks();
     std::ranges::sort(found_.stacks, {}, &StackFiles::stack);
@@ -247,7 +248,7 @@ class StackFinder {
         return files.size() < line.files.size() && std::ranges::all_of(files, is_in_line);
       });
     };
-    if (start.line && !has_running_stacks() && adds_to_guesses(*start.line)) guessed_.clear();
+    if (start.line && lines_.empty() && !has_running_stacks() && adds_to_guesses(*start.line)) guessed_.clear();
     if ((start.line && has_compose_file) || guessed_.empty()) found_.compose = std::move(start);
   }
 
