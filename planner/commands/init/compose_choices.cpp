@@ -17,7 +17,6 @@
 #include "planner/input/stackfile/data_folder.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
 #include "planner/input/stackfile/recovery_time.hpp"
-#include "planner/input/stackfile/stack_names.hpp"
 #include "planner/output/file_edits/data_pins.hpp"
 #include "planner/output/file_edits/draft_steps.hpp"
 #include "planner/rules/services/service_constraints.hpp"

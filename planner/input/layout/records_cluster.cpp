@@ -235,7 +235,7 @@ const Field kNamedStackFields[] = {
     field<&NamedStackSpec::env_file>("env_file", Shape::text_or_texts,
                                      "Values for the variables of this stack. --env-file wins.",
                                      {.grammar = &kNotEmpty}),
-    field<&NamedStackSpec::name_variable>("name_variable", Shape::text, "As under [stack], for this stack.",
+    field<&NamedStackSpec::name_variable>("name_variable", Shape::text, "A variable that holds its name in its files.",
                                           {.grammar = &kStackVariable}),
     field<&NamedStackSpec::after>("after", Shape::text_or_texts,
                                   "Stacks to deploy first, besides those whose networks this one joins.",

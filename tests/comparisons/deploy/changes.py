@@ -23,6 +23,11 @@ class Converted(OnSwarm):
         self.deploy(0, says="~ web +image: web:1 -> web:2; variable MODE\n", TAG="2", MODE="new-secret")
         self.assertEqual((self.sent, self.replaced, self.images()), ({"shop_web"}, {"shop_web"}, ["web:2"] * 2))
 
+    def test_the_name_of_the_stack_wins_over_the_shell(self):
+        self.shop('stacks.shop.name_variable = "MODE"', web=WEB)
+        self.assertEqual(self.deploy(0, MODE="other").services["shop_web"].environment, {"MODE": "shop"})
+        self.is_unchanged()
+
     def test_a_change_by_hand_is_undone_but_a_forced_update_is_none(self):
         self.shop(web=WEB, cache={**CACHE, "volumes": ["data:/data", "/etc/localtime:/time:ro"]})
         self.deploy(0)
