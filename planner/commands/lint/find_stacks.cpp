@@ -1,6 +1,6 @@
 // A line that deploys a stack decides its files and its name. Without one, `docker compose up` decides the files of the
-// Compose application. The other files of one folder form groups, each of which
-// is one stack in its variants. The first file of a group is the base. Another one is used only if it has no rival.
+// Compose application. The other files of one folder form groups, each of which is one stack in its variants. The first
+// file of a group is the base. Another one is used only if it has no rival.
 #include "planner/commands/lint/find_stacks.hpp"
 
 #include <fmt/format.h>
