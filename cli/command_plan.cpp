@@ -254,6 +254,9 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
   Message notes = left_out_words(left_out, arguments.directory);
   notes += dropped_words(written, arguments.directory);
   notes += unknown_words(planned, difference);
+  for (const planner::text::Finding& finding : planned.findings)
+    if (finding.rule == "only-port-dropped")
+      notes += Message("{}. To fix that, {}\n", std::string(finding.message), Lines{finding.help});
   notes += password_words(written, planned.artifacts, arguments.directory);
   if ((!difference.text.empty() || written.changed.empty()) &&
       std::ranges::count(planned.findings, planner::text::Severity::error, &planner::text::Finding::severity) > 0)

@@ -17,6 +17,7 @@
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/deploy/change_list.hpp"
+#include "planner/input/stackfile/secret_variables.hpp"
 
 namespace cli {
 namespace {
@@ -120,6 +121,7 @@ planner::deploy::SpecFacts facts_of_spec(const planner::rules::Facts& facts) {
   namespace model = planner::model;
   const model::Topology& topology = facts.cluster.topology;
   planner::deploy::SpecFacts spec{facts.file, facts.cluster.swarm_id};
+  spec.secret_variables = planner::stackfile::variables_of_secrets(facts.cluster);
   const std::vector<std::string> levels = model::level_labels(topology);
   for (const model::PoolIndex pool : topology.pools.indices())
     for (const auto& [key, value] : model::labels_of_pool(topology, pool, levels)) spec.labels.insert(key);

@@ -45,6 +45,10 @@ std::string unsent_services(const std::map<int, std::vector<const deploy::Servic
   return line;
 }
 
+bool starts_anew(const deploy::ServiceChange* service) {
+  return service->action == Action::create || service->action == Action::run;
+}
+
 const char* verb_of(Action action) {
   constexpr std::array kVerbs{"Renewing the registry login of", "Creating", "Updating", "Removing", "Running"};
   return kVerbs.at(static_cast<std::size_t>(action));
@@ -100,17 +104,21 @@ std::optional<RolloutFailure> Rollout::send_stack(const deploy::StackChanges& st
   std::map<int, Services> stages;
   for (const deploy::ServiceChange* service : services_of({&stack, 1}))
     stages[stack.stack->stage_of(*service->requested).number].push_back(service);
-  Services jobs;
+  Services jobs, dependencies;
   for (auto stage = stages.begin(); stage != stages.end(); ++stage) {
     if (!jobs.empty() && std::ranges::any_of(stage->second, &deploy::ServiceChange::is_sent))
       if (std::optional<RolloutFailure> failure = wait_for({&stack, 1}, jobs, deploy::kShortWatch)) {
         failure->remarks.push_back(unsent_services({stage, stages.end()}));
         return failure;
       }
+    // A dependency may in turn need a service of this stage, so only the last wait judges it.
+    if (!dependencies.empty() && std::ranges::any_of(stage->second, starts_anew))
+      wait_for({&stack, 1}, std::exchange(dependencies, {}), deploy::kShortWatch);
     for (const deploy::ServiceChange* service : stage->second) {
       if (service->is_sent())
         if (const std::optional<Problem> problem = send_service(*service)) return stopped_by(*problem);
-      if (stack.stack->stage_of(*service->requested).is_awaited && service->runs_once()) jobs.push_back(service);
+      if (stack.stack->stage_of(*service->requested).is_awaited)
+        (service->runs_once() ? jobs : dependencies).push_back(service);
     }
   }
   return std::nullopt;

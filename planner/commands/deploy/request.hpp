@@ -81,6 +81,7 @@ struct SpecFacts {
   std::set<std::string> members = {};  // These services are members of a data quorum.
   bool has_one_zone = false, has_one_region = false;
   std::optional<int> mtu = {};
+  std::map<std::string, std::string> secret_variables = {};  // Compose takes the secret with this name from this one.
 };
 
 enum class Resolve : std::uint8_t {

@@ -1,9 +1,16 @@
 #include "planner/commands/deploy/stages.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace planner::deploy {
 namespace {
+
+/// Any other service may fail until its dependencies run. Files for Swarm expect no order.
+bool needs_its_dependencies(const model::Service& service) {
+  if (service.as_written || !service.restart) return false;
+  return service.restart_condition().value_or("any") != "any" || *service.restart->max_attempts > 0;
+}
 
 class StageFinder {
  public:
@@ -16,7 +23,11 @@ class StageFinder {
     const auto service = services_.find(key);
     if (service == services_.end() || !stages.emplace(key, Stage()).second) return stages[key].number;
     int number = 0;
-    for (const std::string& other : service->second->depends_on) number = std::max(number, number_of(other));
+    const bool waits = needs_its_dependencies(*service->second);
+    for (const std::string& other : service->second->depends_on) {
+      number = std::max(number, number_of(other) + (waits ? 1 : 0));
+      if (waits) await_with_dependencies(other);
+    }
     for (const model::Text& job : service->second->awaited) {
       number = std::max(number, number_of(*job) + 1);
       stages[*job].is_awaited = true;
@@ -27,6 +38,12 @@ class StageFinder {
   std::map<std::string, Stage> stages;  // A service that is split into zones has one entry.
 
  private:
+  void await_with_dependencies(const std::string& key) {
+    const auto service = services_.find(key);
+    if (service == services_.end() || std::exchange(stages[key].is_awaited, true)) return;
+    for (const std::string& other : service->second->depends_on) await_with_dependencies(other);
+  }
+
   std::map<std::string, const model::Service*> services_;
 };
 

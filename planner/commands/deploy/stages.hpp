@@ -1,4 +1,4 @@
-// Orders the services of one stack by `service_completed_successfully`, which Swarm itself ignores.
+// Orders the services of one stack by `depends_on`, which Swarm itself ignores.
 #pragma once
 
 #include <map>
@@ -9,7 +9,8 @@
 
 namespace planner::deploy {
 
-/// A service is sent only when the awaited jobs of all earlier stages have finished.
+/// A service is sent only when the awaited jobs of all earlier stages have finished. If it is new, the other awaited
+/// services get time to start, too. Those are the dependencies of services that Swarm does not restart for ever.
 struct Stage {
   int number = 0;
   bool is_awaited = false;

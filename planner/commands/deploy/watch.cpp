@@ -32,6 +32,17 @@ std::string first_step(const std::string& name, const std::string& why) {
          "--with-registry-auth";
 }
 
+/// Returns lines on what Swarm does with a health check and Compose does not, if that check keeps the service down.
+std::string advice_on_check(const Tally& tally) {
+  const bool has_failed =
+      tally.own_error.find("unhealthy") != std::string::npos || tally.own_error.find("health check") != std::string::npos;
+  if (!has_failed && (!tally.failed.empty() || std::ranges::count(tally.starting, "starting", &Task::state) == 0))
+    return "";
+  return "\nSwarm stops a task whose health check fails. If it needs longer to start, raise healthcheck.start_period."
+         "\nThe name of a service resolves only once its check has passed, so the check must not need that name, also "
+         "not through another service.";
+}
+
 /// Returns the settings in which the service differs from what the deploy has sent or compared.
 std::vector<std::string> settings_apart(const ServiceChange& change, const RunningService& service) {
   std::vector<std::string> settings;
@@ -177,7 +188,8 @@ Watch::Verdict Watch::judge_missing_tasks(const Look& look) const {
       newest == nullptr ? "" : "a task is " + (newest->state == "ready" ? "starting" : newest->state);
   const std::string reason =
       newest == nullptr || newest->error.empty() ? tally.own_error : state + ": " + newest->error;
-  Verdict verdict{look.history.failures >= kMostFailures * std::max(wanted, 1) ? Health::failed : Health::waiting,
+  const bool is_hopeless = look.history.failures >= kMostFailures * std::max(wanted, 1) && !is_any_starting_;
+  Verdict verdict{is_hopeless ? Health::failed : Health::waiting,
                   fmt::format("{} of {} tasks are ready{}{}", tally.up(), wanted, reason.empty() ? "" : "; ", reason)};
   if (reason.empty() && !state.empty()) verdict.detail = "; " + state;
   if (reason.ends_with("exit code 0"))
@@ -263,7 +275,7 @@ void Watch::add_verdict(const Look& look, const Verdict& verdict, Progress& prog
       {name,
        fmt::format("{}: {}{}{}", name, has_failed_before ? "it failed earlier, and has not changed: " : "", verdict.why,
                    verdict.detail),
-       first_step(name, verdict.why) + (verdict.advice.empty() ? "" : "\n") + verdict.advice});
+       first_step(name, verdict.why) + (verdict.advice.empty() ? "" : "\n") + verdict.advice + advice_on_check(tally)});
   const bool is_retried =
       !tally.failed.empty() && tally.abandoned == 0 && settings_apart(look.change, look.service).empty();
   if (!look.change.runs_once() || !is_retried) return;
@@ -288,6 +300,10 @@ Progress Watch::judge(std::span<const ServiceChange* const> services, const Swar
       progress.problems.push_back({change->name(), change->name() + ": it does not exist"});
     }
   }
+  is_any_starting_ = std::ranges::any_of(looks, [](const Look& look) {
+    return !look.history.has_started && look.history.failures == 0 && !look.tally.starting.empty() &&
+           look.tally.pending() == nullptr;
+  });
   int reached = replaced_tasks_;
   double pause = 0;
   for (const Look& look : looks) {

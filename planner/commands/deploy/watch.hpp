@@ -89,6 +89,7 @@ class Watch {
   int patience_;
   double deadline_ = 0;
   int most_progress_ = 0, replaced_tasks_ = 0;
+  bool is_any_starting_ = false;  // Others may fail until that service has its image and has passed its check.
   std::map<std::string, History> history_;
   std::map<std::string, double> running_since_;  // by the ID of the task
   std::set<std::string> old_tasks_, old_failures_, seen_failures_;

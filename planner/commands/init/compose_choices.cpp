@@ -110,11 +110,8 @@ std::string compose_project_name(const std::vector<std::string>& files, const st
   return name;
 }
 
-void add_needs_of_stores(const rules::Facts& facts, std::span<const text::Finding> findings,
-                         const std::set<std::string>& mounted_elsewhere, ServiceLines& lines, ServiceMounts& mounts) {
-  std::set<std::string> nameless_brokers;
-  for (const text::Finding& each : findings)
-    if (each.rule == "rabbitmq-name-changes") nameless_brokers.insert(each.place);
+void add_needs_of_stores(const rules::Facts& facts, const std::set<std::string>& mounted_elsewhere, ServiceLines& lines,
+                         ServiceMounts& mounts) {
   const stackfile::DataPlaces places(facts.stack);
   std::set<std::string> volumes(facts.stack.volumes.begin(), facts.stack.volumes.end());
   for (model::Service service : facts.cluster.services) {
@@ -128,34 +125,11 @@ void add_needs_of_stores(const rules::Facts& facts, std::span<const text::Findin
       mounts[service.name].push_back({fmt::format("{}:{}", volume, folder), kWhyNewVolume});
       service.volumes.emplace_back();
     }
-    if (nameless_brokers.contains(service.name) && is_single)
-      lines[service.name] +=
-          "# RabbitMQ keeps its data under this name. To keep data that exists, write the name that it has now.\n"
-          "env = { RABBITMQ_NODENAME = \"rabbit@localhost\" }\n";
     if (const std::optional<double> seconds = stackfile::short_time_to_recover(service))
       lines[service.name] +=
           fmt::format("healthcheck = {{ start_period = \"{}\" }}  # otherwise Swarm kills a recovery after {:g} s\n",
                       stackfile::kStartPeriodOfStore, *seconds);
   }
-}
-
-std::string add_retries_of_jobs(const rules::Facts& facts, ServiceLines& lines) {
-  std::set<std::string> awaited;
-  for (const model::Service& service : facts.cluster.services)
-    for (const model::Text& name : service.awaited) awaited.insert(*name);
-  std::vector<std::string> names;
-  for (const model::Service& service : facts.cluster.services)
-    if (awaited.contains(service.name) && !service.depends_on.empty() &&
-        (!service.restart || *service.restart->max_attempts == 0)) {
-      names.push_back(service.name);
-      lines[service.name] +=
-          "restart_policy = { condition = \"on-failure\", max_attempts = 10 }  # what it needs may start later\n";
-    }
-  if (names.empty()) return "";
-  return fmt::format(
-      "Swarm ignores depends_on, so the spec repeats these jobs up to 10 times if they fail: {}. Check that each is "
-      "safe to repeat.",
-      text::enumerate(names));
 }
 
 void keep_with_data_on_managers(const rules::Facts& facts, ServiceLines& lines) {

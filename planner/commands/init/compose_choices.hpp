@@ -2,7 +2,6 @@
 // Makes the choices that a Compose file needs on several nodes, and that `plan` never makes by itself.
 #include <map>
 #include <set>
-#include <span>
 #include <string>
 #include <vector>
 
@@ -29,13 +28,9 @@ using ServiceMounts = std::map<std::string, std::vector<NewMount>>;
 /// Maps the name of a service to the host name of the node on which it runs.
 using NodesOfServices = std::map<std::string, std::string>;
 
-/// Gives known stores what they lack: a named volume, time to recover, and for RabbitMQ a fixed name.
-void add_needs_of_stores(const rules::Facts& facts, std::span<const text::Finding> findings,
-                         const std::set<std::string>& mounted_elsewhere, ServiceLines& lines, ServiceMounts& mounts);
-
-/// Lets a service for which another one waits run until it has succeeded, if its own policy does not suit a Swarm.
-/// Returns a note for the user, or an empty string.
-std::string add_retries_of_jobs(const rules::Facts& facts, ServiceLines& lines);
+/// Gives known stores what they lack: a named volume, and time to recover.
+void add_needs_of_stores(const rules::Facts& facts, const std::set<std::string>& mounted_elsewhere, ServiceLines& lines,
+                         ServiceMounts& mounts);
 
 /// Services run on workers by default. Those that share local data with a service on the managers must follow it.
 void keep_with_data_on_managers(const rules::Facts& facts, ServiceLines& lines);

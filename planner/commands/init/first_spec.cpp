@@ -13,6 +13,7 @@
 #include "planner/commands/init/compose_choices.hpp"
 #include "planner/commands/init/env_files.hpp"
 #include "planner/commands/init/example_nodes.hpp"
+#include "planner/commands/init/like_compose.hpp"
 #include "planner/commands/init/project_paths.hpp"
 #include "planner/commands/init/running_names.hpp"
 #include "planner/commands/init/spec_parts.hpp"
@@ -308,6 +309,12 @@ class SpecWriter {
           "Decide this first, because swarmplan plan stops for it. swarmplan lint prints the fix.");
     for (const text::Finding& stop : stops)
       spec_.notes.push_back(fmt::format("  {}:{}: {}", stop.file, stop.where.line, stop.message));
+    for (const text::Finding& each : assessed.report->findings) {
+      if (each.rule != "only-port-dropped") continue;
+      const std::size_t end = each.help.find('\n');
+      spec_.notes.push_back(fmt::format("{}. To fix that, {}", each.message, each.help.substr(0, end)));
+      spec_.notes.push_back("  " + each.help.substr(end + 1));
+    }
   }
 
   void tell_of_missing(const model::ComposeSource& source) {
@@ -338,9 +345,9 @@ class SpecWriter {
     const pipeline::Assessed mounted = assess_parts(parts_, project_.inputs);
     if (!mounted.report) return;
     const rules::Facts& facts = mounted.report->facts;
-    add_needs_of_stores(facts, mounted.report->findings, warn_of_other_mounts(facts), parts_.services, parts_.mounts);
-    if (std::string note = add_retries_of_jobs(facts, parts_.services); !note.empty())
-      spec_.notes.push_back(std::move(note));
+    add_needs_of_stores(facts, warn_of_other_mounts(facts), parts_.services, parts_.mounts);
+    add_host_names(facts, mounted.report->findings, parts_.services);
+    add_restart_policies(facts, parts_.services);
     keep_with_data_on_managers(facts, parts_.services);
 
     const pipeline::Assessed loose = assess_parts(parts_, project_.inputs);

@@ -66,9 +66,10 @@ std::string Conversion::add_stand_in(std::string_view service, std::string_view 
 }
 
 void Conversion::change(model::ComposeChange::Kind kind, text::SourceRange where, std::string path,
-                        std::string explanation, bool drops_port) {
+                        std::string explanation, std::string dropped_port) {
   if (changes.size() < kMostTold && has_room(where, path.size() + explanation.size()))
-    changes.push_back({kind, file_of(where), where, std::move(path), std::move(explanation), drops_port});
+    changes.push_back({kind, file_of(where), where, std::move(path), std::move(explanation), !dropped_port.empty(),
+                       std::move(dropped_port)});
 }
 
 void Conversion::use_default(yaml::YamlValue& value, const std::string& path, docker::Form form) {

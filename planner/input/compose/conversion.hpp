@@ -90,7 +90,7 @@ struct Conversion {
     change(model::ComposeChange::Kind::left_out, at.where, std::move(path), std::move(explanation));
   }
   void change(model::ComposeChange::Kind kind, text::SourceRange where, std::string path, std::string explanation,
-              bool drops_port = false);
+              std::string dropped_port = {});
   /// Replaces variables by their defaults and reports it. For values that decide how the stack is written, and for keys
   /// where deploy accepts no variable. Keeps a value with a variable that has no default, or one that is not
   /// of the `form`: deploy takes such a file only if the variable is set.

@@ -75,6 +75,7 @@ void choose_by_profile(Conversion& conversion, yaml::YamlValue& services, const 
       yaml::set(service.value, "profiles", std::move(at));
       return false;
     }
+    std::erase_if(conversion.changes, [&](const auto& change) { return change.path.starts_with(path + "."); });
     conversion.left_out(
         at, path,
         fmt::format(

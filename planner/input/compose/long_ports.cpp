@@ -38,10 +38,21 @@ yaml::YamlValue number_of(const docker::PortRange& ports, int i, const yaml::Yam
   return yaml::new_plain(fmt::format("{}", ports.first + (ports.count() == 1 ? 0 : i)), at);
 }
 
+/// Returns "8080:80/udp". A port whose published number Docker would choose gets that of its target.
+std::string without_address(const docker::ShortPort& port) {
+  const auto range = [](const docker::PortRange& ports) {
+    if (!ports.variable.empty()) return docker::default_of(ports.variable).value_or(ports.variable);
+    return ports.count() == 1 ? fmt::format("{}", ports.first) : fmt::format("{}-{}", ports.first, ports.last);
+  };
+  return fmt::format("{}:{}{}", range(port.published.value_or(port.target)), range(port.target),
+                     port.protocol == "tcp" ? "" : "/" + port.protocol);
+}
+
 /// Swarm publishes on every address of every node. A port that was private to the machine must not become public, so a
 /// variable counts as its default: ${BIND:-127.0.0.1} is private. Returns false if the port is to be dropped.
-bool judge_address(Conversion& conversion, const yaml::YamlValue& at, const std::string& written,
+bool judge_address(Conversion& conversion, const yaml::YamlValue& at, const docker::ShortPort& port,
                    const std::string& path) {
+  const std::string& written = port.address;
   fix_variables(conversion, at, written, path);
   const std::string address = docker::default_of(written).value_or(written);
   if (address.empty() || conversion.as_written) return true;  // deploy ignores the address
@@ -53,7 +64,7 @@ bool judge_address(Conversion& conversion, const yaml::YamlValue& at, const std:
       model::ComposeChange::Kind::left_out, at.where, path + ".host_ip",
       fmt::format("Swarm cannot publish on {} only, so the port is not published at all, rather than to everybody",
                   address),
-      true);
+      without_address(port));
   return false;
 }
 
@@ -94,7 +105,7 @@ void add_ports(Conversion& conversion, const yaml::YamlValue& item, const std::s
         fmt::format("\"{}\" is not a port: write PUBLISHED:TARGET or TARGET, 1 to 65535, or two ranges "
                     "of equal length",
                     item.text));
-  if (!judge_address(conversion, item, port->address, path)) return;
+  if (!judge_address(conversion, item, *port, path)) return;
   const int count = std::max(port->target.count(), port->published ? port->published->count() : 1);
   if (too_many(conversion, item, path, count)) return;
   for (int i = 0; i < count; ++i) {
@@ -143,7 +154,13 @@ void add_long_port(Conversion& conversion, yaml::YamlValue item, const std::stri
       yaml::take(item, "published");
     }
   }
-  if (host && !judge_address(conversion, item, host->text, path)) return;
+  if (host) {
+    docker::ShortPort port{host->text, published};
+    if (const yaml::YamlValue* target = item.get("target"))
+      port.target = docker::parse_port_range(docker::docker_text(*target)).value_or(port.target);
+    if (const yaml::YamlValue* protocol = item.get("protocol")) port.protocol = protocol->text;
+    if (!judge_address(conversion, item, port, path)) return;
+  }
   if (too_many(conversion, item, path, published ? published->count() : 1)) return;
   for (int i = 0; i < (published ? published->count() : 1); ++i) {
     yaml::YamlValue map = item;

@@ -18,6 +18,7 @@
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/input/compose/steps.hpp"
 #include "planner/input/stackfile/read_service.hpp"
+#include "planner/input/stackfile/secret_variables.hpp"
 
 namespace planner::compose {
 namespace {
@@ -178,9 +179,7 @@ void expect_secrets_of_variables(Conversion& conversion, yaml::YamlValue& root) 
     if (const std::optional<yaml::YamlValue> variable = yaml::take(secret.value, "environment")) {
       yaml::set(secret.value, "external", yaml::new_plain("true", *variable));
       conversion.left_out(*variable, fmt::format("secrets.{}.environment", secret.key),
-                          fmt::format("Swarm takes no secret from a variable, so it becomes an external secret; "
-                                      "instead, use docker secret create with the value of {}",
-                                      variable->text));
+                          std::string(stackfile::kSecretOfVariable) + variable->text);
     }
 }
 

@@ -8,7 +8,9 @@
 #include <span>
 
 #include "planner/base/model/derived_cluster.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/input/compose/steps.hpp"
+#include "planner/input/stackfile/own_names.hpp"
 #include "planner/input/stackfile/stack.hpp"
 
 namespace planner::compose {
@@ -23,6 +25,28 @@ std::string key_of_files(const model::StackSource& stack) {
 bool has_same_ports(const model::StackContent& one, const model::StackContent& other) {
   const auto count = [](const model::Service& service) { return service.ports.size(); };
   return std::ranges::equal(one.services, other.services, {}, count, count);
+}
+
+/// Lets each task resolve the name by which its health check calls it. The values decide, so `open` follows `judged`.
+void name_hosts_for_checks(const Conversion& conversion, model::StackContent& judged,
+                           std::optional<model::StackContent>& open) {
+  for (std::size_t i = 0; i < judged.services.size(); ++i) {
+    model::Service& service = judged.services[i];
+    const std::string name =
+        stackfile::unresolved_own_name(service, service.other_keys, stackfile::hosts_in_check(service));
+    if (name.empty() || service.other_keys.get("hostname") != nullptr) continue;
+    const text::SourceRange where = service.healthcheck->test.back().where;
+    const yaml::YamlValue hostname = yaml::new_text(stackfile::hostname_for(service, name), {.where = where});
+    for (model::Service* each : {&service, open ? &open->services.at(i) : &service}) {
+      if (!each->other_keys.is_mapping()) each->other_keys = yaml::new_mapping(hostname);
+      yaml::set(each->other_keys, "hostname", hostname);
+    }
+    judged.changes.push_back(
+        {model::ComposeChange::Kind::rewritten, conversion.file_of(where), where, "services." + service.name,
+         fmt::format("gets the hostname {}, because its health check calls {}, which Swarm resolves only once that "
+                     "check has passed",
+                     hostname.text, name)});
+  }
 }
 
 /// Reads the stacks one by one. They share the limits on size, and the names in the Swarm.
@@ -54,6 +78,8 @@ class StackReader {
     model::StackContent content = stack.as_written ? convert_stack(conversion, cluster_, stack)
                                                    : convert_with_open_variables(conversion, stack, input);
     check_names_in_swarm(conversion, stack, content);
+    if (!stack.as_written && !conversion.on_hosts && conversion.errors.empty())
+      name_hosts_for_checks(conversion, content, input.open);
     input.unresolved = std::move(conversion.unresolved);
     std::erase_if(input.unresolved, [&](const auto& each) { return !conversion.variables.contains(each.first); });
     conversion.texts.resize(stack.files.size());

@@ -21,13 +21,12 @@ model::UpdatePolicy filled(const std::optional<model::UpdatePolicy>& given, mode
   return defaults;
 }
 
-/// A port or a health check shows a server, which must keep running whatever its restart policy is.
+}  // namespace
+
 bool may_end_well(const model::Service& service) {
   const bool stays_ended = service.restart_condition() == "none" || service.restart_condition() == "on-failure";
   return stays_ended && service.ports.empty() && !has_health_check(service);
 }
-
-}  // namespace
 
 // Swarm takes a task that ends while it is monitored for a failure, even with the exit code 0. A rollback would then
 // run the old version again.

@@ -4,6 +4,10 @@
 
 namespace planner::stackfile {
 
+/// Returns true if both running and ending with exit code 0 are success. A port or a health check shows a server, which
+/// must keep running whatever its restart policy is.
+bool may_end_well(const model::Service& service);
+
 /// One task at a time, monitored, the old task stopped first, as in Swarm itself. This needs no room for an extra task,
 /// never runs a singleton twice, and evens out an uneven spread.
 model::UpdatePolicy update_policy(const model::Service& service);

@@ -138,6 +138,9 @@ const Flag* find_flag(std::span<const Flag> flags, std::string_view pattern) {
 }
 
 bool enables(std::span<const Flag> flags, std::string_view pattern) {
+  // A provider that is off stays so, whatever options it has.
+  const Flag* provider = find_flag(flags, pattern.substr(0, pattern.find('.', pattern.find('.') + 1)));
+  if (pattern.starts_with("providers.") && provider != nullptr && provider->is_off()) return false;
   return std::ranges::any_of(
       flags, [&](const Flag& flag) { return flag.is_under(pattern) && !(flag.is(pattern) && flag.is_off()); });
 }

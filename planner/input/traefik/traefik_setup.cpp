@@ -35,7 +35,8 @@ Setup setup_of_one(const model::Service& proxy, const std::set<std::string>& ext
               .serves_other_stacks = joins_one_of(proxy, external_networks)};
   const std::string own = "providers." + setup.label_provider();
   for (const Flag& flag : flags) {
-    if (enables({&flag, 1}, "providers.*")) setup.providers.insert(text::lower_case(flag.subject()));
+    if (flag.is_under("providers.*") && enables(flags, "providers." + flag.subject()))
+      setup.providers.insert(text::lower_case(flag.subject()));
     if (flag.is(own + ".exposedByDefault")) setup.needs_enable = flag.is_off();
     if (flag.is(own + ".constraints")) setup.one_of_labels = required_labels_in(flag.value);
     if (flag.is("core.defaultRuleSyntax")) setup.keeps_old_syntax = !text::same_word(flag.value, "v3");

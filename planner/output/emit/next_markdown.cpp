@@ -6,6 +6,7 @@
 #include <set>
 #include <span>
 
+#include "planner/base/catalogue/service_product.hpp"
 #include "planner/base/docker/image_name.hpp"
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/docker/swarm_defaults.hpp"
@@ -15,6 +16,7 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/print_yaml.hpp"
 #include "planner/input/stackfile/own_registries.hpp"
+#include "planner/input/stackfile/secret_variables.hpp"
 #include "planner/output/deployment/open_stack.hpp"
 #include "planner/output/deployment/service_files.hpp"
 #include "planner/output/dns/dns_files.hpp"
@@ -181,17 +183,22 @@ Markdown labels_step() {
   return "3. Point `docker` at a manager:\n\n   ```sh\n   export DOCKER_HOST=ssh://USER@MANAGER\n   ```\n\n";
 }
 
-Markdown grants_step(const stackfile::Stack& stack) {
-  if (deployment::expected_objects(stack.secrets, stack.definitions.secrets).empty() &&
-      deployment::expected_objects(stack.configs, stack.definitions.configs).empty())
-    return "";
-  Shell commands;
+Markdown grants_step(const rules::Facts& facts) {
+  const stackfile::Stack& stack = facts.stack;
+  const std::map<std::string, std::string> variables = stackfile::variables_of_secrets(facts.cluster);
+  Shell of_variables, of_files;
   for (const std::string& name : deployment::expected_objects(stack.secrets, stack.definitions.secrets))
-    commands += Shell("docker secret create {} FILE\n", text::visible_text(name));
+    if (variables.contains(name))  // Unlike echo, printf adds no line break to the password.
+      of_variables += Shell("printf %s \"${}\" | docker secret create {} -\n", variables.at(name), text::visible_text(name));
+    else
+      of_files += Shell("docker secret create {} FILE\n", text::visible_text(name));
   for (const std::string& name : deployment::expected_objects(stack.configs, stack.definitions.configs))
-    commands += Shell("docker config create {} FILE\n", text::visible_text(name));
-  return "4. Create the external secrets and configs. Replace FILE with a file that has the content:\n\n" +
-         markdown_commands(commands, 1) + "\n";
+    of_files += Shell("docker config create {} FILE\n", text::visible_text(name));
+  if (of_variables.empty() && of_files.empty()) return "";
+  Markdown text = "4. Create the external secrets and configs";
+  if (!of_variables.empty()) text += ". First set the variables in your shell, to the values that Compose uses";
+  if (!of_files.empty()) text += ". Replace FILE with a file that has the content";
+  return text + ":\n\n" + markdown_commands(of_variables + of_files, 1) + "\n";
 }
 
 Markdown as_code(const std::vector<std::string>& names) {
@@ -277,6 +284,17 @@ Markdown deploy_step(const report::Report& report, int number) {
         "\n   The spec has no services, so `stack.yml` has placeholders that run the image in `APP_IMAGE`. Describe "
         "your services under `[services.NAME]`, and plan again.\n";
   return text;
+}
+
+/// The files do not show on which address an image listens.
+Markdown listening_note(const model::Cluster& cluster) {
+  const auto is_unknown_server = [](const model::Service& service) {
+    return !service.ports.empty() && !service.as_written && catalogue::product_of(service) == nullptr;
+  };
+  if (cluster.compose.empty() || std::ranges::none_of(cluster.services, is_unknown_server)) return "";
+  return "   Then open each published port. If a service runs and its port refuses connections, it may listen only on the "
+         "address of its host name, which is enough for Compose but not for Swarm. Let it listen on 0.0.0.0. For a "
+         "Next.js server, set the variable `HOSTNAME` to `0.0.0.0`.\n\n";
 }
 
 Markdown verify_step(const rules::Facts& facts, int number) {
@@ -367,7 +385,7 @@ Markdown centralized(const report::Report& report) {
   const bool runs = seems_to_run(report);
   Markdown text = runs ? steps_for_running_swarm(report) : review_words();
   text += machines_step(report) + bootstrap_step(facts.cluster) + labels_step();
-  const Markdown grants = grants_step(facts.stack);
+  const Markdown grants = grants_step(facts);
   text += grants;
   int number = grants.empty() ? 4 : 5;
   Markdown data = data_step(facts.cluster, number);
@@ -378,10 +396,13 @@ Markdown centralized(const report::Report& report) {
   const Markdown pins = runs ? Markdown() : pins_step(facts, number);
   text += pins;
   if (!pins.empty()) ++number;
+  const Markdown ports = ports_step(report.findings, number);
+  text += ports;
+  if (!ports.empty()) ++number;
   const Markdown preparation = preparation_step(facts, number);
   text += preparation;
   if (!preparation.empty()) ++number;
-  text += deploy_step(report, number) + verify_step(facts, number + 1);
+  text += deploy_step(report, number) + verify_step(facts, number + 1) + listening_note(facts.cluster);
   number += 2;
   const Markdown at_edges = edge_services_step(facts.cluster, number);
   if (!at_edges.empty()) ++number;

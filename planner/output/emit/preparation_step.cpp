@@ -96,6 +96,18 @@ Markdown condition_items(const rules::Facts& facts) {
 
 }  // namespace
 
+Markdown ports_step(std::span<const text::Finding> findings, int number) {
+  Markdown items;
+  for (const text::Finding& finding : findings) {
+    if (finding.rule != "only-port-dropped") continue;
+    const std::size_t end = finding.help.find('\n');
+    items += Markdown("   {}. To fix that, {}\n\n{}\n", markdown_sentence(finding.message),
+                      markdown_sentence(finding.help.substr(0, end)),
+                      MarkdownLanguage::fenced("toml", finding.help.substr(end + 1) + "\n", 3));
+  }
+  return items.empty() ? Markdown() : Markdown("{}. Publish a port:\n\n{}", number, items);
+}
+
 Markdown preparation_step(const rules::Facts& facts, int number) {
   const Markdown items =
       image_items(facts.stack) + mount_items(facts.stack) + network_items(facts.stack) + condition_items(facts);

@@ -11,4 +11,7 @@ namespace planner::emit {
 /// result is empty if there is nothing to list.
 Markdown preparation_step(const rules::Facts& facts, int number);
 
+/// Returns the step with the lines that publish the ports without which nobody reaches the application, if any.
+Markdown ports_step(std::span<const text::Finding> findings, int number);
+
 }  // namespace planner::emit

@@ -1,11 +1,13 @@
-// Reports members of a cluster whose health check passes only with peers, whose names resolve only once they are
-// healthy.
+// Reports a health check that needs a name which resolves only once that check has passed: that of the service itself,
+// of a service that waits for it in turn, or of its peers in a cluster.
 #include <fmt/format.h>
 
 #include <algorithm>
 
+#include "planner/input/stackfile/own_names.hpp"
 #include "planner/input/systems/traps.hpp"
 #include "planner/rules/quorum_members.hpp"
+#include "planner/rules/services/only_copies.hpp"
 
 namespace planner::rules::health_check_needs_peers {
 namespace {
@@ -13,6 +15,39 @@ namespace {
 std::string advice_for(const systems::System& system) {
   if (system.own_check.empty()) return "remove the health check; if the image has one, set healthcheck.disable: true";
   return fmt::format("use a health check that asks only this member, such as `{}`, or none", system.own_check);
+}
+
+/// Returns a service whose check calls `service`, and which the check of `service` calls.
+const model::Service* partner_of(const ServiceInFile& in, const std::set<std::string>& hosts) {
+  for (const model::Service& other : in.stack.services)
+    if (&other != &in.service && hosts.contains(other.name) &&
+        stackfile::hosts_in_check(other).contains(in.service.name))
+      return &other;
+  return nullptr;
+}
+
+std::vector<text::Finding> check_names(const ServiceInFile& in) {
+  const model::Service& service = in.service;
+  const std::set<std::string> hosts = stackfile::hosts_in_check(service);
+  if (hosts.empty()) return {};
+  const std::string own = stackfile::unresolved_own_name(service, in.written.value, hosts);
+  const model::Service* partner = own.empty() ? partner_of(in, hosts) : nullptr;
+  if (own.empty() && partner == nullptr) return {};
+  const std::string called = own.empty() ? partner->name + ", whose check calls it in turn" : "its own name, " + own;
+  const std::string hostname = fmt::format("\"{}\"", stackfile::hostname_for(service, own));
+  const bool may_name_host = !own.empty() && in.written.value.get("hostname") == nullptr;
+  return {{.severity = text::Severity::warning,
+           .message = text::service_that(
+               service.name, {"has a health check that calls " + called,
+                              "Swarm resolves a name only once a task is healthy, so the check never passes"}),
+           .where = service.healthcheck->test.back().where,
+           .help = may_name_host
+                       ? line_to_write(in.stack, service, {"", "hostname: " + hostname, "hostname = " + hostname})
+                       : "let the check call only its own container, at 127.0.0.1",
+           .bearing = {text::Bearing::Kind::certain,
+                       fmt::format("the health check of {} needs a name that resolves only once it has passed",
+                                   service.name)},
+           .has_lines = may_name_host}};
 }
 
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
@@ -54,6 +89,7 @@ extern const Rule rule{
     .running = true,
     .page = page,
     .check = check,
+    .also = check_names,
 };
 
 }  // namespace planner::rules::health_check_needs_peers

@@ -6,6 +6,7 @@
 
 #include "planner/analysis/application/part_hazards.hpp"
 #include "planner/base/docker/docker_values.hpp"
+#include "planner/input/stackfile/update_policy.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::replica_not_replaced {
@@ -27,20 +28,12 @@ std::optional<text::Finding> never_replaced(const model::Service& service) {
                   .amount = application::kAmountOfAttempts + 1}};
 }
 
-/// "db-init", "migrations": on-failure is how such a service runs once on engines without jobs.
-bool is_named_as_job(std::string name) {
-  std::ranges::replace(name, '_', '-');
-  name = "-" + name;
-  for (const char* ending : {"-init", "-bootstrap", "-setup", "-migrate", "-migration", "-migrations"})
-    if (name.ends_with(ending)) return true;
-  return name.starts_with("-init-");
-}
-
-/// Most processes exit with code 0 on SIGTERM, which is no failure.
+/// Most processes exit with code 0 on SIGTERM, which is no failure. A service that may end well may be a helper.
 std::optional<text::Finding> lost_at_reboot(const model::Service& service) {
   if ((service.mode != "replicated" && service.mode != "global")) return {};
-  if (service.restart_condition() != "on-failure" || is_named_as_job(service.name)) return {};
+  if (service.restart_condition() != "on-failure") return {};
   return text::Finding{
+      .severity = stackfile::may_end_well(service) ? text::Severity::info : text::Severity::warning,
       .message = {fmt::format("services.{} restarts only on failure", service.name),
                   "most programs exit with code 0 when their node reboots, and Swarm then does not start them again"},
       .where = service.restart_condition().where,
@@ -74,7 +67,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     if (service.replicas.value_or(1) == 0 || model::is_run_once(service) || awaited.contains(service.name)) continue;
     for (std::optional<text::Finding> finding : {never_replaced(service), lost_at_reboot(service), given_up(service)}) {
       if (!finding) continue;
-      finding->severity = text::Severity::warning;
+      finding->severity = std::min(finding->severity, text::Severity::warning);
       finding->place = service.name;
       findings.push_back(std::move(*finding));
     }

@@ -8,6 +8,7 @@
 #include <array>
 
 #include "planner/rules/rule.hpp"
+#include "planner/rules/services/dropped_ports.hpp"
 #include "planner/rules/services/service_constraints.hpp"
 #include "planner/rules/services/stack_troubles.hpp"
 
@@ -15,7 +16,7 @@ namespace planner::rules::need_not_kept {
 namespace {
 
 /// After "services.NAME."; * is the name of a network.
-constexpr std::array<std::string_view, 41> kNeeds{"blkio_config",
+constexpr std::array<std::string_view, 40> kNeeds{"blkio_config",
                                                   "cgroup",
                                                   "cgroup_parent",
                                                   "cgroupns_mode",
@@ -44,7 +45,6 @@ constexpr std::array<std::string_view, 41> kNeeds{"blkio_config",
                                                   "networks.*.mac_address",
                                                   "oom_kill_disable",
                                                   "pid",
-                                                  "ports.host_ip",
                                                   "post_start",
                                                   "pre_stop",
                                                   "privileged",
@@ -74,9 +74,6 @@ std::string_view need_of(std::string_view path) {
 }
 
 std::string cure_of(std::string_view need) {
-  if (need == "ports.host_ip")
-    return "remove the port if only other services use it. To reach it from outside, publish it without an address, "
-           "and restrict access with a firewall";
   if (need == "deploy.placement.preferences")
     return "give the nodes that label in the spec, and spread over node.labels.NAME";
   if (need == "volumes.bind.selinux") return "where SELinux is enforced, label the folder on each node";
@@ -114,12 +111,27 @@ text::Finding finding_on_jobs(const model::ComposeChange& change) {
           .bearing = {text::Bearing::Kind::none}};
 }
 
+text::Finding finding_on_ports(const std::string& service, const DroppedPorts& dropped) {
+  static constexpr std::array<std::string_view, 1> kSaysMore{"only-port-dropped"};
+  const model::ComposeChange& change = *dropped.change;
+  return {.severity = text::Severity::warning,
+          .message = {change.path + " is left out of the stack", change.explanation},
+          .file = change.file,
+          .where = change.where,
+          .place = service,
+          .help = "remove the port if only other services use it. Otherwise " + how_to_publish(dropped),
+          .same_as = kSaysMore,
+          .bearing = {.kind = text::Bearing::Kind::condition,
+                      .clause = "no client needs the loopback port of {}, which the plan does not publish",
+                      .subject = {change.path}},
+          .has_lines = true};
+}
+
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   if (facts.cluster.control != model::Control::centralized) return findings;  // its hosts run the compose file as it is
   for (const model::ComposeChange& change : facts.cluster.changes) {
     if (change.kind != model::ComposeChange::Kind::left_out) continue;
-    if (!change.opened_port.empty()) continue;  // port-misread reports it.
     if (change.path == "jobs") findings.push_back(finding_on_jobs(change));
     if (change.path.ends_with(".build") && facts.cluster.topology.nodes.size() > 1)
       add_built_image(facts.cluster, change, findings);
@@ -130,9 +142,8 @@ std::vector<text::Finding> check(const Facts& facts) {
     const std::size_t end =
         star == std::string_view::npos ? change.path.size() - need.size() - 1 : change.path.rfind(".networks.");
     findings.push_back({.severity = text::Severity::warning,
-                        .message = {fmt::format("{}{} is left out of the stack{}",
-                                                need == "tmpfs" ? "a part of " : "", change.path,
-                                                need == "ports.host_ip" ? "" : ", and the service runs without it"),
+                        .message = {fmt::format("{}{} is left out of the stack, and the service runs without it",
+                                                need == "tmpfs" ? "a part of " : "", change.path),
                                     change.explanation},
                         .file = change.file,
                         .where = change.where,
@@ -142,13 +153,9 @@ std::vector<text::Finding> check(const Facts& facts) {
                                                                            : text::Bearing::Kind::condition,
                                     "the application works without {}",
                                     {change.path}}});
-    if (!change.drops_port) continue;
-    static constexpr std::array<std::string_view, 1> kSaysMore{"only-port-dropped"};
-    findings.back().same_as = kSaysMore;
-    findings.back().bearing = {.kind = text::Bearing::Kind::condition,
-                               .clause = "no client needs the loopback port of {}, which the plan does not publish",
-                               .subject = {change.path}};
   }
+  for (const auto& [service, dropped] : dropped_ports(facts.cluster))
+    findings.push_back(finding_on_ports(service, dropped));
   return findings;
 }
 

@@ -1,77 +1,116 @@
-// Reports a known web application that nobody can reach once the conversion has dropped its loopback port.
+// Reports a service that nobody can reach once the conversion has dropped its loopback port.
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <map>
 #include <set>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "planner/base/catalogue/service_product.hpp"
 #include "planner/input/stackfile/read_service.hpp"
+#include "planner/input/systems/program_settings.hpp"
 #include "planner/rules/rule.hpp"
+#include "planner/rules/services/dropped_ports.hpp"
+#include "planner/rules/services/service_constraints.hpp"
 
 namespace planner::rules::only_port_dropped {
 namespace {
 
-/// Finds the stacks that requests from outside may reach. An unknown image may be a tunnel.
-class WaysIn {
- public:
-  explicit WaysIn(const model::Cluster& cluster) {
-    for (const yaml::YamlField& field : cluster.objects.networks)
-      if (const stackfile::StackObject network = stackfile::read_object(field);
-          network.external || network.name.is_given())
-        open_networks_.insert(field.key);
-    for (std::size_t i = 0; i < cluster.roles.size(); ++i) {
-      const model::Service& service = cluster.services[i];
-      const model::ServiceRole& role = cluster.roles[i];
-      const bool is_application = catalogue::is_known_application(service);
-      if (is_application) with_application_.insert(service.stack);
-      if (role.store || (role.optional != model::Optional::no && !catalogue::is_proxy(service))) continue;
-      const bool is_unknown = !is_application && catalogue::product_of(service) == nullptr;
-      if (role.published || role.routed || is_unknown || is_on_open_network(service)) reached_.insert(service.stack);
+/// What the services of one stack show of the ways in which requests from outside reach it.
+struct WaysIn {
+  bool has_way = false;  // a published port, a route, a tunnel, or a network that others join
+  bool may_have_way = false;  // An unknown image may be a tunnel, and others may join a network with a name.
+  bool has_application = false;
+  std::vector<const model::Service*> on_host = {};  // These reach other services only through published ports.
+};
+
+std::map<std::string, WaysIn> ways_into_stacks(const model::Cluster& cluster) {
+  std::map<std::string, stackfile::StackObject> networks;
+  for (const yaml::YamlField& field : cluster.objects.networks) networks[field.key] = stackfile::read_object(field);
+  std::map<std::string, std::set<std::string>> stacks_on;
+  for (const model::Service& service : cluster.services)
+    for (const model::Attachment& network : service.networks) stacks_on[*network.name].insert(service.stack);
+
+  std::map<std::string, WaysIn> stacks;
+  for (std::size_t i = 0; i < cluster.roles.size(); ++i) {
+    const model::Service& service = cluster.services[i];
+    const model::ServiceRole& role = cluster.roles[i];
+    if (role.store || (role.optional != model::Optional::no && !catalogue::is_proxy(service))) continue;
+    WaysIn& ways = stacks[service.stack];
+    const std::string first = service.networks.empty() ? "default" : *service.networks.front().name;
+    if (networks[first].external && networks[first].name.value_or(first) == "host") {
+      ways.on_host.push_back(&service);
+      continue;
+    }
+    const bool is_application = catalogue::is_known_application(service);
+    ways.has_application |= is_application;
+    ways.has_way |= role.published || role.routed;
+    ways.may_have_way |= !is_application && catalogue::product_of(service) == nullptr;
+    for (const model::Attachment& each : service.networks.empty() ? decltype(service.networks){{first}} : service.networks) {
+      const stackfile::StackObject& network = networks[*each.name];
+      ways.has_way |= network.external || stacks_on[*each.name].size() > 1;
+      ways.may_have_way |= network.name.is_given() && !network.name->starts_with(service.stack + "_");
     }
   }
+  return stacks;
+}
 
-  /// A proxy counts if it stands before a known application.
-  bool miss(const model::Service& service) const {
-    const bool is_front = catalogue::is_proxy(service) && with_application_.contains(service.stack);
-    return (is_front || catalogue::is_known_application(service)) && !reached_.contains(service.stack);
+/// Returns a service on the host network that names one of the ports, or else is a proxy with its routes in a file.
+const model::Service* client_on_host(const WaysIn& ways, const DroppedPorts& dropped) {
+  for (const model::Service* service : ways.on_host) {
+    const std::vector<std::string> words = systems::split_at(systems::settings_of(*service).text, " \n\t:/,;=\"'");
+    for (const std::string& port : dropped.ports)
+      if (std::ranges::count(words, port.substr(0, port.find(':'))) > 0) return service;
   }
+  const auto proxy = std::ranges::find_if(ways.on_host, [](auto* each) { return catalogue::is_proxy(*each); });
+  return proxy == ways.on_host.end() ? nullptr : *proxy;
+}
 
- private:
-  bool is_on_open_network(const model::Service& service) const {
-    const auto is_open = [&](const model::Attachment& each) { return open_networks_.contains(*each.name); };
-    return service.networks.empty() ? open_networks_.contains("default")
-                                    : std::ranges::any_of(service.networks, is_open);
-  }
-
-  std::set<std::string_view> open_networks_, with_application_, reached_;
-};
+std::optional<text::Finding> finding_for(const model::Service& service, const WaysIn& ways,
+                                         const DroppedPorts& dropped) {
+  const model::Service* client = client_on_host(ways, dropped);
+  if (client == nullptr && ways.has_way) return std::nullopt;
+  const bool is_front = catalogue::is_known_application(service) || (catalogue::is_proxy(service) && ways.has_application);
+  const bool is_certain = is_front && !ways.may_have_way && ways.on_host.empty();
+  text::Finding finding{
+      .severity = is_certain ? text::Severity::error : text::Severity::warning,
+      .message = text::service_that(
+          service.name,
+          {"has a port only for a loopback address, which Swarm cannot publish",
+           client == nullptr ? "no published port is left, so nobody can reach it"
+                             : fmt::format("{} is on the host network, and cannot reach it without that port", client->name)}),
+      .file = dropped.change->file,
+      .where = dropped.change->where,
+      .place = service.name,
+      .help = how_to_publish(dropped),
+      .has_lines = true};
+  if (!is_certain)
+    finding.bearing = {text::Bearing::Kind::condition, "you publish the port of {}, which is only for a loopback address"};
+  if (client != nullptr && !client->is_global() && !is_pinned(*client))
+    finding.help = finding.help.after(
+        fmt::format("pin {} to a node, because it answers only on the node that runs it. Then ", client->name));
+  return finding;
+}
 
 std::vector<text::Finding> check(const Facts& facts) {
   const model::Cluster& cluster = facts.cluster;
-  std::map<std::string_view, const model::ComposeChange*> dropped;
-  for (const model::ComposeChange& change : cluster.changes)
-    if (change.drops_port) dropped.emplace(change.path, &change);
+  const std::map<std::string, DroppedPorts> dropped = dropped_ports(cluster);
   if (dropped.empty() || cluster.control != model::Control::centralized) return {};
-
-  const WaysIn ways(cluster);
+  std::map<std::string, WaysIn> ways = ways_into_stacks(cluster);
   std::vector<text::Finding> findings;
   for (std::size_t i = 0; i < cluster.roles.size(); ++i) {
     const model::Service& service = cluster.services[i];
-    const auto found = dropped.find(fmt::format("services.{}.ports.host_ip", service.name));
-    if (found == dropped.end() || cluster.roles[i].optional != model::Optional::no || !ways.miss(service)) continue;
-    findings.push_back(
-        {.message = text::service_that(
-             service.name, {"has a port only for a loopback address, which Swarm cannot publish",
-                            "without a port, a route, a tunnel or an external network, nobody can reach it"}),
-         .file = found->second->file,
-         .where = found->second->where,
-         .place = service.name,
-         .help = "publish the port without an address, and restrict access with a firewall. Or put it behind a proxy "
-                 "that runs in the Swarm"});
+    const auto ports = dropped.find(service.name);
+    if (ports == dropped.end() || cluster.roles[i].store || cluster.roles[i].optional != model::Optional::no) continue;
+    // A service behind a proxy of its stack needs no port of its own.
+    const auto is_in_front = [&](const model::Service& other) {
+      return &other != &service && other.stack == service.stack && dropped.contains(other.name) &&
+             catalogue::is_proxy(other);
+    };
+    if (!catalogue::is_proxy(service) && std::ranges::any_of(cluster.services, is_in_front)) continue;
+    if (std::optional<text::Finding> finding = finding_for(service, ways[service.stack], ports->second))
+      findings.push_back(std::move(*finding));
   }
   return findings;
 }

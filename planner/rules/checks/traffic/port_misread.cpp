@@ -109,7 +109,7 @@ std::vector<text::Finding> check_conversions(const Facts& facts) {
     if (stack.as_written) continue;
     const std::vector<model::Service>& services = stack.content ? stack.content->services : cluster.services;
     for (const model::ComposeChange& change : stack.content ? stack.content->changes : cluster.changes) {
-      if (change.opened_port.empty()) continue;
+      if (change.opened_port.empty() || change.drops_port) continue;
       for (const model::Service& service : services) {
         // The spec may have replaced the ports.
         const auto port = std::ranges::find(service.ports, change.where, &model::PortMapping::where);
