@@ -47,14 +47,6 @@ bool starts_server(const Product& product, const std::vector<std::string>& progr
   });
 }
 
-/// Returns true if the service runs only programs that every image has, such as a chown of the data folder.
-bool only_prepares_files(const model::Service& service) {
-  constexpr std::string_view kFileTools = " chown chgrp chmod mkdir install cp mv rm ln touch echo ls set true exit ";
-  const std::vector<std::string> programs = programs_of(service);
-  return !programs.empty() &&
-         std::ranges::all_of(programs, [&](const std::string& each) { return text::is_listed(each, kFileTools); });
-}
-
 bool is_client(const Product& database, const model::Service& service) {
   constexpr std::string_view kWaits = " sleep tail cron crond ";
   const std::vector<std::string> programs = programs_of(service);
@@ -84,6 +76,13 @@ std::vector<std::string> start_words_of(const model::Service& service) {
         if (end > begin) words.push_back(text->substr(begin, end - begin));
       }
   return words;
+}
+
+bool only_prepares_files(const model::Service& service) {
+  constexpr std::string_view kFileTools = " chown chgrp chmod mkdir install cp mv rm ln touch echo ls set true exit ";
+  const std::vector<std::string> programs = programs_of(service);
+  return !programs.empty() &&
+         std::ranges::all_of(programs, [&](const std::string& each) { return text::is_listed(each, kFileTools); });
 }
 
 const Product* product_served(const model::Service& service) {

@@ -34,8 +34,8 @@ std::string first_step(const std::string& name, const std::string& why) {
 
 /// Returns lines on what Swarm does with a health check and Compose does not, if that check keeps the service down.
 std::string advice_on_check(const Tally& tally) {
-  const bool has_failed =
-      tally.own_error.find("unhealthy") != std::string::npos || tally.own_error.find("health check") != std::string::npos;
+  const bool has_failed = tally.own_error.find("unhealthy") != std::string::npos ||
+                          tally.own_error.find("health check") != std::string::npos;
   if (!has_failed && (!tally.failed.empty() || std::ranges::count(tally.starting, "starting", &Task::state) == 0))
     return "";
   return "\nSwarm stops a task whose health check fails. If it needs longer to start, raise healthcheck.start_period."

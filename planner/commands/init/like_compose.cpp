@@ -61,9 +61,11 @@ void add_host_names(const rules::Facts& facts, std::span<const text::Finding> fi
 
 void add_restart_policies(const rules::Facts& facts, ServiceLines& lines) {
   for (const std::string& name : helpers_without_policy(facts.cluster))
-    lines[name] += "restart = \"on-failure\"  # it may end, as with Compose; write \"always\" if it must keep running\n";
+    lines[name] +=
+        "restart = \"on-failure\"  # it may end, as with Compose; write \"always\" if it must keep running\n";
   for (const model::Service& service : facts.cluster.services)
-    if (model::is_run_once(service) && service.restart_condition() == "on-failure" && *service.restart->max_attempts == 0)
+    if (model::is_run_once(service) && service.restart_condition() == "on-failure" &&
+        *service.restart->max_attempts == 0)
       lines[service.name] +=
           "restart_policy = { condition = \"on-failure\", max_attempts = 10 }  # it is repeated only with a limit\n";
 }

@@ -28,17 +28,17 @@ enum class VariableMode {
 
 struct Conversion {
   const model::InputFiles& inputs;
-  std::string stack;              // name of the stack
-  std::string spec_folder;        // as messages show it, ending in a slash; empty for the working directory
-  std::string project_folder;     // where paths in compose files start, relative to the spec's folder
-  bool on_hosts = false;          // the plan is decentralized: Compose reads the result, not docker stack deploy
-  bool as_written = false;        // the files mean what docker stack deploy makes of them, and not what Compose does
-  bool others_stay_open = false;  // as in model::StackInput
-  std::string key_of_files{};     // "stack.compose"
-  std::vector<std::string> bases{};            // as in model::StackSource
-  std::vector<std::string> texts{};            // of the files of the stack that were read so far
+  std::string stack;                 // name of the stack
+  std::string spec_folder;           // as messages show it, ending in a slash; empty for the working directory
+  std::string project_folder;        // where paths in compose files start, relative to the spec's folder
+  bool on_hosts = false;             // the plan is decentralized: Compose reads the result, not docker stack deploy
+  bool as_written = false;           // the files mean what docker stack deploy makes of them, and not what Compose does
+  bool others_stay_open = false;     // as in model::StackInput
+  std::string key_of_files{};        // "stack.compose"
+  std::vector<std::string> bases{};  // as in model::StackSource
+  std::vector<std::string> texts{};  // of the files of the stack that were read so far
   std::vector<model::Condition> conditions{};  // for model::Cluster
-  model::ComposeSource source{};  // names and comments of the files
+  model::ComposeSource source{};               // names and comments of the files
   std::vector<model::ComposeChange> changes{};
   std::vector<text::Finding> errors{};
   std::int64_t ports = 0;                          // number of ports converted so far

@@ -48,10 +48,10 @@ std::set<std::string> hosts_in_script(const std::string& script) {
   std::set<std::string> hosts;
   for (std::size_t i = 0; i < words.size(); ++i) {
     const std::string_view before = i == 0 ? std::string_view() : words[i - 1];
-    const bool is_host = before == "-h" || before.ends_with("host") || before.ends_with("hostname") ||
-                         (has_web_client && (words[i].find('/') != std::string::npos || i + 1 == words.size()) &&
-                          !runs("grep")) ||
-                         (has_netcat && i + 1 < words.size() && begins_like_port(words[i + 1]));
+    const bool is_host =
+        before == "-h" || before.ends_with("host") || before.ends_with("hostname") ||
+        (has_web_client && (words[i].find('/') != std::string::npos || i + 1 == words.size()) && !runs("grep")) ||
+        (has_netcat && i + 1 < words.size() && begins_like_port(words[i + 1]));
     hosts.insert(host_in_word(words[i], is_host));
   }
   hosts.erase("");

@@ -8,6 +8,7 @@
 #include <map>
 #include <set>
 
+#include "planner/base/catalogue/served_product.hpp"
 #include "planner/base/catalogue/service_product.hpp"
 #include "planner/base/catalogue/volume_storage.hpp"
 #include "planner/base/text/ascii.hpp"
@@ -76,6 +77,7 @@ bool runs_once(const NamedService& named, const VolumeUsers& users) {
   const model::Service& service = *named.service;
   const bool never = service.restart_condition() == "none";
   if (!never && service.restart_condition() != "on-failure") return false;
+  if (catalogue::only_prepares_files(service)) return true;
   if (takes_requests(named) || has_check_of_server(service) || has_volume_of_its_own(named, users)) return false;
   std::string words = short_name(named) + " " + program_name(service);
   // A server may migrate its database before it starts, so only a command that is nothing else counts.

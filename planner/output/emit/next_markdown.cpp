@@ -121,14 +121,16 @@ Markdown machines_step(const report::Report& report) {
       "   - On a new Debian or Ubuntu machine, use {} as the user data to install Docker Engine. {}\n{}"
       "   - Add `--trust-new-hosts` to the first script that you run. If the machines have no public addresses, add "
       "`--jump HOST` to every script.\n\n",
-      exist ? Markdown("Check the machines, and create those that do not exist yet:") : Markdown("Create the machines:"),
+      exist ? Markdown("Check the machines, and create those that do not exist yet:")
+            : Markdown("Create the machines:"),
       command_on_spec(facts, "machines"), machines_file(report, "machines.auto.tfvars.json", " --format tfvars"), ports,
       machines_file(report, "cloud-init.yaml", " --format cloud-init"), login,
       other_release_note(facts.cluster.topology) + resources_note(facts.cluster.topology));
 }
 
 Markdown review_words() {
-  return "Read `report.txt` first, or open `report.html` and click a zone to simulate its failure. Then run these steps "
+  return "Read `report.txt` first, or open `report.html` and click a zone to simulate its failure. Then run these "
+         "steps "
          "in this folder to create a new Swarm. To change a Swarm, see \"If the Swarm already runs\".\n\n";
 }
 
@@ -163,8 +165,8 @@ Markdown tunnel_note(const model::Cluster& cluster) {
 
 Markdown bootstrap_step(const model::Cluster& cluster) {
   const model::Topology& topology = cluster.topology;
-  Markdown text = "2. Create the Swarm and label its nodes, from a machine that reaches every host over SSH:\n\n" + tunnel_note(cluster) +
-                  address_pool_note(cluster.network) + ingress_note(cluster);
+  Markdown text = "2. Create the Swarm and label its nodes, from a machine that reaches every host over SSH:\n\n" +
+                  tunnel_note(cluster) + address_pool_note(cluster.network) + ingress_note(cluster);
   const Shell flag = runbook::hosts_option(topology);
   if (!flag.empty()) {
     text += Markdown(
@@ -189,7 +191,8 @@ Markdown grants_step(const rules::Facts& facts) {
   Shell of_variables, of_files;
   for (const std::string& name : deployment::expected_objects(stack.secrets, stack.definitions.secrets))
     if (variables.contains(name))  // Unlike echo, printf adds no line break to the password.
-      of_variables += Shell("printf %s \"${}\" | docker secret create {} -\n", variables.at(name), text::visible_text(name));
+      of_variables +=
+          Shell("printf %s \"${}\" | docker secret create {} -\n", variables.at(name), text::visible_text(name));
     else
       of_files += Shell("docker secret create {} FILE\n", text::visible_text(name));
   for (const std::string& name : deployment::expected_objects(stack.configs, stack.definitions.configs))
@@ -213,9 +216,9 @@ Markdown variables_note(const rules::Facts& facts, std::vector<std::string> unse
   std::erase_if(unset, [&](const std::string& name) { return std::ranges::find(env.names, name) != env.names.end(); });
   Markdown text;
   if (!env.names.empty())
-    text += Markdown(
-        "\n   First export {}. Compose takes {} from {}, which the spec does not name as its `env_file`.\n",
-        as_code(env.names), env.names.size() == 1 ? "it" : "them", markdown_code(env.file));
+    text +=
+        Markdown("\n   First export {}. Compose takes {} from {}, which the spec does not name as its `env_file`.\n",
+                 as_code(env.names), env.names.size() == 1 ? "it" : "them", markdown_code(env.file));
   if (!unset.empty())
     text += Markdown("\n   First export {}, because `stack.yml` has no default for {}.\n", as_code(unset),
                      unset.size() == 1 ? "it" : "them");
@@ -244,8 +247,7 @@ Markdown login_note(const stackfile::Stack& stack) {
                          : Markdown());
   if (!possible.empty())
     text +=
-        Markdown("\n   If {} needs a login, first run `docker login`{}.\n",
-                 as_code({possible.begin(), possible.end()}),
+        Markdown("\n   If {} needs a login, first run `docker login`{}.\n", as_code({possible.begin(), possible.end()}),
                  certain.empty() ? Markdown(", and add `--with-registry-auth` to the command") : Markdown());
   return text;
 }
@@ -254,10 +256,11 @@ Markdown login_note(const stackfile::Stack& stack) {
 Markdown changes_note(const rules::Facts& facts) {
   const model::Cluster& cluster = facts.cluster;
   if (cluster.compose.empty()) return "";
-  return Markdown("\n   `stack.yml` is generated from {}. To list the settings that were changed for Swarm ({}), run {} "
-                  "in the folder of the spec.\n",
-                  cluster.compose.front().name + (cluster.compose.size() > 1 ? " and others" : ""),
-                  deployment::changes_in_short(cluster, facts.stack), command_on_spec(facts, "stack", " --explain"));
+  return Markdown(
+      "\n   `stack.yml` is generated from {}. To list the settings that were changed for Swarm ({}), run {} "
+      "in the folder of the spec.\n",
+      cluster.compose.front().name + (cluster.compose.size() > 1 ? " and others" : ""),
+      deployment::changes_in_short(cluster, facts.stack), command_on_spec(facts, "stack", " --explain"));
 }
 
 Markdown deploy_step(const report::Report& report, int number) {
@@ -292,7 +295,8 @@ Markdown listening_note(const model::Cluster& cluster) {
     return !service.ports.empty() && !service.as_written && catalogue::product_of(service) == nullptr;
   };
   if (cluster.compose.empty() || std::ranges::none_of(cluster.services, is_unknown_server)) return "";
-  return "   Then open each published port. If a service runs and its port refuses connections, it may listen only on the "
+  return "   Then open each published port. If a service runs and its port refuses connections, it may listen only on "
+         "the "
          "address of its host name, which is enough for Compose but not for Swarm. Let it listen on 0.0.0.0. For a "
          "Next.js server, set the variable `HOSTNAME` to `0.0.0.0`.\n\n";
 }
@@ -301,8 +305,7 @@ Markdown verify_step(const rules::Facts& facts, int number) {
   return Markdown(
       "\n{}. Verify that every node is Ready, that {} Leader or Reachable, and that every service has all its "
       "replicas:\n\n{}\n",
-      number,
-      facts.quorum->managers == 1 ? "the manager is" : fmt::format("{} managers are", facts.quorum->managers),
+      number, facts.quorum->managers == 1 ? "the manager is" : fmt::format("{} managers are", facts.quorum->managers),
       markdown_commands("docker node ls\n" + runbook::list_services(facts.stack) + "\n", 1));
 }
 
@@ -373,11 +376,12 @@ Markdown steps_for_running_swarm(const report::Report& report) {
   const Markdown pins = pins_step(facts, 2);
   const int number = pins.empty() ? 2 : 3;
   return text + pins +
-         Markdown("{}. Deploy, and wait until every service runs:\n\n{}\n"
-                  "{}. In the folder of the spec, {} lists what still differs from the plan.\n\n"
-                  "## If the Swarm does not exist yet\n\n",
-                  number, markdown_commands(deploy_command(report) + "\n", 1), number + 1,
-                  command_on_spec(facts, "drift", " --live"));
+         Markdown(
+             "{}. Deploy, and wait until every service runs:\n\n{}\n"
+             "{}. In the folder of the spec, {} lists what still differs from the plan.\n\n"
+             "## If the Swarm does not exist yet\n\n",
+             number, markdown_commands(deploy_command(report) + "\n", 1), number + 1,
+             command_on_spec(facts, "drift", " --live"));
 }
 
 Markdown centralized(const report::Report& report) {

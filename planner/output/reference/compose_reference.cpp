@@ -60,6 +60,8 @@ worked example.
   `max_attempts`. With several managers, a `replicated-job` with one replica becomes a replicated service, because
   [Swarm may run a job twice](rules.md#job-may-run-twice).
 - Any other service with the restart condition `none` or `on-failure` gets no automatic rollback, unless it has a port or a health check.
+- If a health check calls its own service by name, the service gets that name as its `hostname`, because Swarm resolves it only after
+  the check has passed. Several tasks get `NAME.task-SLOT`, which also resolves `NAME`.
 - Several files: mappings are merged, lists are appended; for scalars, `command`, `entrypoint` and the `test` of a healthcheck the
   later file wins. `KEY: !reset null` removes the value from earlier files, `KEY: !override VALUE` replaces it. A second YAML
   document in a file is an error: Compose merges it, deploy reads only the first.

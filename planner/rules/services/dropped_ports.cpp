@@ -39,6 +39,12 @@ std::map<std::string, DroppedPorts> dropped_ports(const model::Cluster& cluster)
   return all;
 }
 
+text::Bearing without_clients(const DroppedPorts& dropped) {
+  return {.kind = text::Bearing::Kind::condition,
+          .clause = "no client needs the loopback port of {}, which the plan does not publish",
+          .subject = {dropped.change->path}};
+}
+
 std::string how_to_publish(const DroppedPorts& dropped) {
   std::vector<std::string> quoted;
   quoted.reserve(dropped.ports.size());

@@ -18,6 +18,9 @@ struct DroppedPorts {
 /// The key is the name of the service in `cluster`. A port counts no longer if the service publishes its target anyway.
 std::map<std::string, DroppedPorts> dropped_ports(const model::Cluster& cluster);
 
+/// Returns the condition of the verdict.
+text::Bearing without_clients(const DroppedPorts& dropped);
+
 /// Returns a fix whose last line is to be pasted into the spec.
 std::string how_to_publish(const DroppedPorts& dropped);
 

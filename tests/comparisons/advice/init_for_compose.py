@@ -154,7 +154,7 @@ class Choices(InOwnFolder):
     def test_a_broker_keeps_its_name_and_a_built_image_stays_a_condition(self):
         compose(["mq", "files"], mq={"image": "rabbitmq:4.2", "volumes": ["mq:/var/lib/rabbitmq"]},
                 web={"image": "web-local", "build": ".", "volumes": ["files:/files"], "command": "echo $(date) $$ $1"})
-        init()
+        self.assertEqual(init()["services"]["mq"]["hostname"], "mq")
         self.assertNotIn("rabbitmq-name-changes", rules())
         self.assertIn("build or load the image web-local", read("plan/NEXT.md"))
         self.assertIn("echo $$(date) $$ $$1", read("plan/stack.yml"))
@@ -292,16 +292,14 @@ class Jobs(InOwnFolder):
 
     def test_an_awaited_service_runs_once_whatever_its_name(self):
         self.assertEqual(self.awaited(), "none")
-        for restart in "on-failure", "always", "no":
+        for restart in "always", "no":
             self.assertEqual(self.awaited(restart=restart), "none")
         self.assertEqual(self.awaited(restart="on-failure:3"), "on-failure")
         self.assertEqual(self.awaited(deploy={"mode": "replicated-job"}), "none")
 
-    def test_it_tries_again_because_swarm_does_not_wait_for_its_dependencies(self):
-        self.assertEqual(self.awaited(depends_on=["db"]), "on-failure")
-        self.assertEqual(self.awaited(restart="no", depends_on=["db"]), "on-failure")
-        self.assertIn(b"repeats these jobs up to 10 times if they fail: writer", swarmplan("init", "-").stderr)
-        self.awaited(deploy={"restart_policy": {"condition": "none", "delay": "9s"}}, depends_on=["db"])
+    def test_it_tries_again_only_if_compose_does(self):
+        self.assertEqual(self.awaited(depends_on=["db"]), "none")
+        self.awaited(deploy={"restart_policy": {"condition": "on-failure", "delay": "9s"}})
         self.assertEqual(stack("plan/stack.yml")["services"]["writer"]["deploy"]["restart_policy"],
                          {"condition": "on-failure", "delay": "9s", "max_attempts": 10})
 

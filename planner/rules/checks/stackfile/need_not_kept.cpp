@@ -121,9 +121,7 @@ text::Finding finding_on_ports(const std::string& service, const DroppedPorts& d
           .place = service,
           .help = "remove the port if only other services use it. Otherwise " + how_to_publish(dropped),
           .same_as = kSaysMore,
-          .bearing = {.kind = text::Bearing::Kind::condition,
-                      .clause = "no client needs the loopback port of {}, which the plan does not publish",
-                      .subject = {change.path}},
+          .bearing = without_clients(dropped),
           .has_lines = true};
 }
 

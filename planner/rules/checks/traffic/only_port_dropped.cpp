@@ -19,7 +19,7 @@ namespace {
 
 /// What the services of one stack show of the ways in which requests from outside reach it.
 struct WaysIn {
-  bool has_way = false;  // a published port, a route, a tunnel, or a network that others join
+  bool has_way = false;       // a published port, a route, a tunnel, or a network that others join
   bool may_have_way = false;  // An unknown image may be a tunnel, and others may join a network with a name.
   bool has_application = false;
   std::vector<const model::Service*> on_host = {};  // These reach other services only through published ports.
@@ -47,7 +47,8 @@ std::map<std::string, WaysIn> ways_into_stacks(const model::Cluster& cluster) {
     ways.has_application |= is_application;
     ways.has_way |= role.published || role.routed;
     ways.may_have_way |= !is_application && catalogue::product_of(service) == nullptr;
-    for (const model::Attachment& each : service.networks.empty() ? decltype(service.networks){{first}} : service.networks) {
+    for (const model::Attachment& each :
+         service.networks.empty() ? decltype(service.networks){{first}} : service.networks) {
       const stackfile::StackObject& network = networks[*each.name];
       ways.has_way |= network.external || stacks_on[*each.name].size() > 1;
       ways.may_have_way |= network.name.is_given() && !network.name->starts_with(service.stack + "_");
@@ -71,22 +72,23 @@ std::optional<text::Finding> finding_for(const model::Service& service, const Wa
                                          const DroppedPorts& dropped) {
   const model::Service* client = client_on_host(ways, dropped);
   if (client == nullptr && ways.has_way) return std::nullopt;
-  const bool is_front = catalogue::is_known_application(service) || (catalogue::is_proxy(service) && ways.has_application);
+  const bool is_front =
+      catalogue::is_known_application(service) || (catalogue::is_proxy(service) && ways.has_application);
   const bool is_certain = is_front && !ways.may_have_way && ways.on_host.empty();
   text::Finding finding{
       .severity = is_certain ? text::Severity::error : text::Severity::warning,
       .message = text::service_that(
           service.name,
           {"has a port only for a loopback address, which Swarm cannot publish",
-           client == nullptr ? "no published port is left, so nobody can reach it"
-                             : fmt::format("{} is on the host network, and cannot reach it without that port", client->name)}),
+           client == nullptr
+               ? "no published port is left, so nobody can reach it"
+               : fmt::format("{} is on the host network, and cannot reach it without that port", client->name)}),
       .file = dropped.change->file,
       .where = dropped.change->where,
       .place = service.name,
       .help = how_to_publish(dropped),
       .has_lines = true};
-  if (!is_certain)
-    finding.bearing = {text::Bearing::Kind::condition, "you publish the port of {}, which is only for a loopback address"};
+  if (!is_certain) finding.bearing = without_clients(dropped);
   if (client != nullptr && !client->is_global() && !is_pinned(*client))
     finding.help = finding.help.after(
         fmt::format("pin {} to a node, because it answers only on the node that runs it. Then ", client->name));

@@ -36,6 +36,19 @@ TEST_CASE("a service comes after the job that it awaits, also through depends_on
                          service_of("mailer")}) == "db:0 mailer:0 migrate:0* proxy:2 seed:1* web:2 ");
 }
 
+TEST_CASE("a service that Swarm does not restart for ever comes after all that it depends on") {
+  std::vector<model::Service> services{service_of("seed", {"web"}), service_of("web", {"db"}), service_of("db")};
+  model::RestartPolicy& policy = services.front().restart.emplace();
+  policy.condition = "any";
+  CHECK(stages_in_words(services) == "db:0 seed:0 web:0 ");
+  SUBCASE("without restarts") { policy.condition = "none"; }
+  SUBCASE("with restarts after a failure") { policy.condition = "on-failure"; }
+  SUBCASE("with a limit") { policy.max_attempts = 3; }
+  CHECK(stages_in_words(services) == "db:0* seed:1 web:0* ");
+  services.front().as_written = true;
+  CHECK(stages_in_words(services) == "db:0 seed:0 web:0 ");
+}
+
 TEST_CASE("dependencies without a job give one stage, also if they are a cycle or name no service") {
   CHECK(stages_in_words({service_of("a", {"b"}), service_of("b", {"a", "absent"})}) == "a:0 b:0 ");
 }

@@ -124,6 +124,18 @@ TEST_CASE_FIXTURE(Waiting, "ten failures of a replica end the wait, but count an
   CHECK(progress.working == Names{"shop_web"});
 }
 
+TEST_CASE_FIXTURE(Waiting, "failures do not end the wait while another service is still starting") {
+  deploy({web(), Service("shop_db", "db:1")});
+  add_task("shop_db", "starting");
+  add_task("shop_web", "ready");
+  for (int failure = 0; failure < 15; ++failure) {
+    crash("shop_web");
+    REQUIRE(after(5) == "waiting");
+  }
+  CHECK(after(kPatience) == "timed out");
+  CHECK(problems() == Has{"resolves only once its check has passed"});
+}
+
 TEST_CASE_FIXTURE(Waiting, "after a failure, a task must run for 30 seconds") {
   deploy({web()});
   add_task("shop_web", "failed");
