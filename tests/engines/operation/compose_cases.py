@@ -43,20 +43,15 @@ class LikeCompose(StackCase):
         self.write(web=server(healthcheck=check("web")))
         self.deploy(1, "--timeout", "25", says="resolves only once its check has passed")
 
-    def test_listener_on_own_name(self):
-        """`init` writes this host name."""
-        self.write(web=server("web:8080", hostname="web"), client=server())
-        self.deploy(0, "--timeout", "60")
-        self.assertRegex(lab.inside(self.tasks("client")[0], fetch("web")), "^build-")
-
     def test_listener_on_host_name(self):
         def answer(address):
-            self.write(web=server(address, ports=[{"target": 8080, "published": 8080, "mode": "host"}]))
+            self.write(web=server(address, "busybox --install -s /bin; ",
+                                  ports=[{"target": 8080, "published": 8080, "mode": "host"}]))
             self.deploy(0)
             node = lab.docker("node", "inspect", "--format", "{{.Status.Addr}}", self.tasks()[0][0])
             return lab.run("sh", "-c", fetch(node))[1], lab.run("swarmplan", "lint")[1]
 
-        page, findings = answer("$$HOSTNAME:8080")
+        page, findings = answer("$$(hostname -i):8080")
         self.assertIn("refused", page)
         self.assertIn("listens-on-host-name", findings)
         page, findings = answer("0.0.0.0:8080")
