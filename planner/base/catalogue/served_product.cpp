@@ -79,10 +79,24 @@ std::vector<std::string> start_words_of(const model::Service& service) {
 }
 
 bool only_prepares_files(const model::Service& service) {
-  constexpr std::string_view kFileTools = " chown chgrp chmod mkdir install cp mv rm ln touch echo ls set true exit ";
+  constexpr std::string_view kFileTools = " chown chgrp chmod mkdir ",
+                             kBeside = " cp mv rm ln touch echo ls set true exit ";
+  const auto is_file_tool = [&](const std::string& each) { return text::is_listed(each, kFileTools); };
   const std::vector<std::string> programs = programs_of(service);
-  return !programs.empty() &&
-         std::ranges::all_of(programs, [&](const std::string& each) { return text::is_listed(each, kFileTools); });
+  if (std::ranges::none_of(programs, is_file_tool)) return false;
+  const auto is_plain = [&](const std::string& each) { return is_file_tool(each) || text::is_listed(each, kBeside); };
+  if (std::ranges::all_of(programs, is_plain)) return true;
+
+  // A longer script counts if it may end, and if none of its words can start the server of its image.
+  const Product* product = product_of(service);
+  const bool may_end = service.restart_condition() == "none" || service.restart_condition() == "on-failure";
+  if (product == nullptr || product->servers.empty() || !may_end || !service.ports.empty() || service.healthcheck)
+    return false;
+  return std::ranges::none_of(start_words_of(service), [&](const std::string& word) {
+    const std::string name = word.substr(word.rfind('/') + 1);
+    return has_name(product->servers, name) || name == "exec" || name.ends_with(".sh") ||
+           name.starts_with("entrypoint");
+  });
 }
 
 const Product* product_served(const model::Service& service) {

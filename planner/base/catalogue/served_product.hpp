@@ -14,10 +14,10 @@ namespace planner::catalogue {
 /// written.
 std::vector<std::string> start_words_of(const model::Service& service);
 
-/// Returns true if the service runs only programs that every image has, such as a chown of the data folder.
+/// Returns true if the service only creates folders or sets their owner, whatever server its image has.
 bool only_prepares_files(const model::Service& service);
 
-/// Returns the product of the service, or null if it has none or runs only a client or such programs from its image.
+/// Returns the product of the service, or null if it has none or runs only a client or a helper from its image.
 const Product* product_served(const model::Service& service);
 
 /// Returns the database product that the service runs as a server, such as "PostgreSQL". Returns an empty string if the

@@ -163,11 +163,14 @@ class Others(InOwnFolder):
 
     def test_a_helper_in_the_image_of_a_database_is_no_database(self):
         rows = {"image": "postgres:17", "volumes": ["rows:/var/lib/postgresql/data"]}
-        compose({"volumes": {"rows": None}}, "", db={**rows, "environment": ["POSTGRES_PASSWORD=x"]},
-                owner={**rows, "entrypoint": "sh -c 'mkdir -p /x && chown 999 /x'", "restart": "on-failure"})
-        swarmplan("init")
-        swarmplan("plan")
-        self.assertEqual([each["place"] for each in found("application-lost-with-domain")], ["db"])
+        for script, places in [("mkdir -p /x && chown postgres /x", ["db"]),
+                               ("if [ $$(stat -c %u /x) != 999 ]; then chown -R 999 /x; fi", ["db"]),
+                               ("chown 999 /x; su 999 -c postgres", ["db", "owner"])]:
+            compose({"volumes": {"rows": None}}, "", db={**rows, "environment": ["POSTGRES_PASSWORD=x"]},
+                    owner={**rows, "entrypoint": ["sh", "-c", script], "restart": "on-failure"})
+            write("cluster.toml", swarmplan("init", "-").stdout.decode())
+            self.assertEqual(len(found("database-run-twice")), len(places) - 1, script)
+            self.assertEqual([each["place"] for each in found("application-lost-with-domain")], places)
 
     def test_init_lets_a_helper_end_if_only_the_servers_are_restarted(self):
         web = {"ports": ["80:80"], "environment": ["API=http://api"]}

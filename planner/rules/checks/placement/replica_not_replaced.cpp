@@ -5,6 +5,7 @@
 #include <set>
 
 #include "planner/analysis/application/part_hazards.hpp"
+#include "planner/base/catalogue/served_product.hpp"
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/input/stackfile/update_policy.hpp"
 #include "planner/rules/rule.hpp"
@@ -28,12 +29,18 @@ std::optional<text::Finding> never_replaced(const model::Service& service) {
                   .amount = application::kAmountOfAttempts + 1}};
 }
 
-/// Most processes exit with code 0 on SIGTERM, which is no failure. A service that may end well may be a helper.
+bool may_be_helper(const model::Service& service) {
+  return stackfile::may_end_well(service) && service.count() == 1 && catalogue::product_served(service) == nullptr &&
+         std::ranges::none_of(service.labels,
+                              [](const model::Pair& each) { return each.name->starts_with("traefik."); });
+}
+
+/// Most processes exit with code 0 on SIGTERM, which is no failure.
 std::optional<text::Finding> lost_at_reboot(const model::Service& service) {
   if ((service.mode != "replicated" && service.mode != "global")) return {};
   if (service.restart_condition() != "on-failure") return {};
   return text::Finding{
-      .severity = stackfile::may_end_well(service) ? text::Severity::info : text::Severity::warning,
+      .severity = may_be_helper(service) ? text::Severity::info : text::Severity::warning,
       .message = {fmt::format("services.{} restarts only on failure", service.name),
                   "most programs exit with code 0 when their node reboots, and Swarm then does not start them again"},
       .where = service.restart_condition().where,

@@ -19,9 +19,9 @@ std::string linted() { return GivenStack::words({"lint", "stack.yml"}); }
 
 TEST_CASE("services with one mistake get one finding, which names them and their positions") {
   const GivenStack given(
-      "  one: {image: x, deploy: &run {restart_policy: {condition: on-failure}}}\n"
+      "  one: {image: x, deploy: &run {replicas: 2, restart_policy: {condition: on-failure}}}\n"
       "  two: {image: x, deploy: *run}\n  three: {image: x, deploy: *run}\n"
-      "  four: {image: x, deploy: {restart_policy: {condition: on-failure}}}\n");
+      "  four: {image: x, deploy: {replicas: 2, restart_policy: {condition: on-failure}}}\n");
   const std::string text = linted();
   CHECK(count_of(text, "warning:") == 1);
   CHECK(count_of(text, "fix:") == 1);
@@ -57,7 +57,7 @@ TEST_CASE("mistakes of one rule with different fixes stay apart") {
 
 TEST_CASE("the restart policies of a file are one finding, with each consequence and each fix once") {
   const GivenStack given(
-      "  one: {image: x, deploy: {restart_policy: {condition: on-failure, max_attempts: 3}}}\n"
+      "  one: {image: x, deploy: {replicas: 2, restart_policy: {condition: on-failure, max_attempts: 3}}}\n"
       "  two: {image: x, deploy: {restart_policy: {max_attempts: 5}}}\n"
       "  three: {image: x, deploy: {replicas: 2, restart_policy: {condition: none}}}\n");
   const std::string text = linted();
