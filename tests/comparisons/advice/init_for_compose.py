@@ -195,7 +195,7 @@ class Choices(InOwnFolder):
     def test_a_secret_from_a_variable_must_be_created(self):
         compose(top={"secrets": {"key": {"environment": "KEY"}}}, web={"image": "web", "secrets": ["key"]})
         init()
-        self.assertIn("docker secret create key FILE", read("plan/NEXT.md"))
+        self.assertIn("| docker secret create key -", read("plan/NEXT.md"))
 
 
 def planned_mounts(service):

@@ -179,7 +179,7 @@ class Others(InOwnFolder):
         compose(spec="", web={**web, "restart": "always"}, api={}, buckets={})
         self.assertEqual(tables_of_init(), {})
 
-    def test_no_name_decides_whether_a_service_may_end(self):
+    def test_a_port_shows_a_server_whatever_its_name(self):
         compose(**{"db-init": {"restart": "on-failure", "ports": ["80:80"]}, "worker": {"restart": "on-failure"}})
         self.assertEqual({each["place"]: each["severity"] for each in found("replica-not-replaced")},
                          {"db-init": "warning", "worker": "info"})

@@ -8,7 +8,8 @@
 #include "planner/base/catalogue/served_product.hpp"
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/input/stackfile/update_policy.hpp"
-#include "planner/rules/rule.hpp"
+#include "planner/input/systems/side_services.hpp"
+#include "planner/rules/quorum_members.hpp"
 
 namespace planner::rules::replica_not_replaced {
 namespace {
@@ -36,9 +37,9 @@ bool may_be_helper(const model::Service& service) {
 }
 
 /// Most processes exit with code 0 on SIGTERM, which is no failure.
-std::optional<text::Finding> lost_at_reboot(const model::Service& service) {
+std::optional<text::Finding> lost_at_reboot(const model::Service& service, const model::ServiceRole& role) {
   if ((service.mode != "replicated" && service.mode != "global")) return {};
-  if (service.restart_condition() != "on-failure") return {};
+  if (service.restart_condition() != "on-failure" || role.optional == model::Optional::job) return {};
   return text::Finding{
       .severity = may_be_helper(service) ? text::Severity::info : text::Severity::warning,
       .message = {fmt::format("services.{} restarts only on failure", service.name),
@@ -65,14 +66,27 @@ std::optional<text::Finding> given_up(const model::Service& service) {
                                    .amount = application::kAmountOfAttempts}};
 }
 
+/// The roles say which services are jobs, as they do for the verdict. Only on-failure needs that answer.
+std::vector<model::ServiceRole> side_roles_of(const stackfile::StackFile& stack) {
+  std::vector<model::ServiceRole> roles(stack.services.size());
+  if (std::ranges::none_of(stack.services, [](const auto& each) { return each.restart_condition() == "on-failure"; }))
+    return roles;
+  for (std::size_t i = 0; i < roles.size(); ++i) roles[i].store = systems::is_store(stack.services[i]);
+  systems::mark_side_services(named_services(stack), roles);
+  return roles;
+}
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
   std::set<std::string> awaited;  // In a converted stack, these have the label.
   for (const model::Service& service : in.stack.services)
     for (const model::Text& name : service.awaited) awaited.insert(*name);
+  const std::vector<model::ServiceRole> roles = side_roles_of(in.stack);
   std::vector<text::Finding> findings;
-  for (const model::Service& service : in.stack.services) {
+  for (std::size_t i = 0; i < roles.size(); ++i) {
+    const model::Service& service = in.stack.services[i];
     if (service.replicas.value_or(1) == 0 || model::is_run_once(service) || awaited.contains(service.name)) continue;
-    for (std::optional<text::Finding> finding : {never_replaced(service), lost_at_reboot(service), given_up(service)}) {
+    for (std::optional<text::Finding> finding :
+         {never_replaced(service), lost_at_reboot(service, roles[i]), given_up(service)}) {
       if (!finding) continue;
       finding->severity = std::min(finding->severity, text::Severity::warning);
       finding->place = service.name;

@@ -73,7 +73,7 @@ TEST_CASE("what Swarm does anyway is no finding") {
     volumes: ["/mnt/cephfs/web:/data:ro,cached", "/var/log/:/logs"]
   db-init:
     image: registry.example/tools:1
-    deploy: { labels: [swarmplan.once=true], restart_policy: { condition: on-failure } }
+    deploy: { restart_policy: { condition: on-failure } }
 )")});
   CHECK_MESSAGE(outcome.code == 0, outcome.out);
 }
