@@ -87,15 +87,15 @@ bool only_prepares_files(const model::Service& service) {
   const auto is_plain = [&](const std::string& each) { return is_file_tool(each) || text::is_listed(each, kBeside); };
   if (std::ranges::all_of(programs, is_plain)) return true;
 
-  // A longer script counts if it may end, and if none of its words can start the server of its image.
+  // A longer script counts if it may end, and if none of its words can start a program of the product, or a loop.
   const Product* product = product_of(service);
   const bool may_end = service.restart_condition() == "none" || service.restart_condition() == "on-failure";
   if (product == nullptr || product->servers.empty() || !may_end || !service.ports.empty() || service.healthcheck)
     return false;
   return std::ranges::none_of(start_words_of(service), [&](const std::string& word) {
     const std::string name = word.substr(word.rfind('/') + 1);
-    return has_name(product->servers, name) || name == "exec" || name.ends_with(".sh") ||
-           name.starts_with("entrypoint");
+    return has_name(product->servers, name) || has_name(product->clients, name) || name.ends_with(".sh") ||
+           text::is_listed(name, " exec entrypoint while sleep tail cron crond ");
   });
 }
 

@@ -172,6 +172,11 @@ class Others(InOwnFolder):
             self.assertEqual(len(found("database-run-twice")), len(places) - 1, script)
             self.assertEqual([each["place"] for each in found("application-lost-with-domain")], places)
 
+    def test_a_backup_that_creates_a_folder_is_no_job(self):
+        compose(copy={"image": "postgres:17", "command": ["sh", "-c", "while mkdir -p /b; do tar c /a; sleep 9; done"],
+                      "restart": "on-failure"})
+        self.assertEqual(len(found("replica-not-replaced")), 1)
+
     def test_init_lets_a_helper_end_if_only_the_servers_are_restarted(self):
         web = {"ports": ["80:80"], "environment": ["API=http://api"]}
         compose(spec="", web={**web, "restart": "always"}, api={"restart": "always"}, buckets={})
