@@ -31,6 +31,7 @@ std::vector<std::string> helpers_without_policy(const model::Cluster& cluster) {
   for (std::size_t i = 0; i < cluster.roles.size(); ++i) {
     const model::Service& service = cluster.services[i];
     if (model::is_run_once(service) || !service.stack.empty()) continue;
+    if (cluster.roles[i].optional == model::Optional::tool) continue;  // An exporter keeps running.
     const bool is_server = !service.ports.empty() || stackfile::has_health_check(service) || cluster.roles[i].routed ||
                            used.contains(service.name) || catalogue::product_served(service) != nullptr;
     if (is_server && !service.restart) return {};

@@ -179,7 +179,8 @@ class Others(InOwnFolder):
 
     def test_init_lets_a_helper_end_if_only_the_servers_are_restarted(self):
         web = {"ports": ["80:80"], "environment": ["API=http://api"]}
-        compose(spec="", web={**web, "restart": "always"}, api={"restart": "always"}, buckets={})
+        compose(spec="", web={**web, "restart": "always"}, api={"restart": "always"},
+                buckets={"image": "minio/mc"}, metrics={"image": "prom/node-exporter"})
         self.assertEqual(tables_of_init(), {"buckets": {"restart": "on-failure"}})
         compose(spec="", web={**web, "restart": "always"}, api={}, buckets={})
         self.assertEqual(tables_of_init(), {})
