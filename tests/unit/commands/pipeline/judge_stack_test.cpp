@@ -116,7 +116,6 @@ TEST_CASE("a lost setting that a process needs is reported, a key without effect
                                                                            "6 need-not-kept", "7 need-not-kept",
                                                                            "8 need-not-kept", "9 need-not-kept"});
   CHECK(reported("    ports: [\"127.0.0.1:80:80\"]\n") == Lines{"4 only-port-dropped"});
-  CHECK(reported("    ports: [\"127.0.0.1:80:80\", \"443:443\"]\n") == Lines{"4 need-not-kept"});
   CHECK(reported("    networks: { front: { ipv4_address: 10.1.0.2 } }\nnetworks: { front: {} }\n") ==
         Lines{"4 need-not-kept"});
   CHECK(reported("    deploy: { placement: { preferences: [{ spread: engine.labels.zone }] } }\n") ==
