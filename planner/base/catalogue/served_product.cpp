@@ -78,9 +78,30 @@ std::vector<std::string> start_words_of(const model::Service& service) {
   return words;
 }
 
+bool only_prepares_files(const model::Service& service) {
+  constexpr std::string_view kFileTools = " chown chgrp chmod mkdir ",
+                             kBeside = " cp mv rm ln touch echo ls set true exit ";
+  const auto is_file_tool = [&](const std::string& each) { return text::is_listed(each, kFileTools); };
+  const std::vector<std::string> programs = programs_of(service);
+  if (std::ranges::none_of(programs, is_file_tool)) return false;
+  const auto is_plain = [&](const std::string& each) { return is_file_tool(each) || text::is_listed(each, kBeside); };
+  if (std::ranges::all_of(programs, is_plain)) return true;
+
+  // A longer script counts if it may end, and if none of its words can start a program of the product, or a loop.
+  const Product* product = product_of(service);
+  const bool may_end = service.restart_condition() == "none" || service.restart_condition() == "on-failure";
+  if (product == nullptr || product->servers.empty() || !may_end || !service.ports.empty() || service.healthcheck)
+    return false;
+  return std::ranges::none_of(start_words_of(service), [&](const std::string& word) {
+    const std::string name = word.substr(word.rfind('/') + 1);
+    return has_name(product->servers, name) || has_name(product->clients, name) || name.ends_with(".sh") ||
+           text::is_listed(name, " exec entrypoint while sleep tail cron crond ");
+  });
+}
+
 const Product* product_served(const model::Service& service) {
   const Product* product = product_of(service);
-  if (product == nullptr) return nullptr;
+  if (product == nullptr || only_prepares_files(service)) return nullptr;
   if (product->role == Role::database) return is_client(*product, service) ? nullptr : product;
   const auto is_its_client = [&](const std::string& word) {
     return has_name(product->clients, word.substr(word.rfind('/') + 1));
