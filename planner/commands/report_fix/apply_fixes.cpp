@@ -79,7 +79,7 @@ std::string Batch::apply_to(Project& project, const WhyNotWritable& why_not_writ
     std::vector<toml_text::KeyChange> changes;
     std::ranges::transform(draft_.spec, std::back_inserter(changes), &file_edits::SpecKey::change);
     const std::string old = project.layout_text;
-    if (std::string why = replace(0, old, toml_text::with_changes(old, changes)); !why.empty()) return why;
+    if (std::string why = replace(0, old, layout::with_spec_changes(old, changes)); !why.empty()) return why;
   }
   for (const advice::RecipeUse& recipe : change_.recipes) add_recipe_files(recipe, project);
 

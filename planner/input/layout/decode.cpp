@@ -45,7 +45,9 @@ void report_unknown_service_key(Decoder& decoder, const Item& item, const Path& 
   report_unknown_key(decoder, item, path.text(), known);
 }
 
-bool has_shorthand(const Field& field, const toml::node& node) {
+/// A string stands for a machine only in an array, because `workers = "ten"` names none.
+bool has_shorthand(const Field& field, const toml::node& node, const Path& path) {
+  if (field.extra.record == &kPoolRecord && node.is_string()) return path.index >= 0 && !node.as_string()->get().empty();
   return (field.extra.shorthand_integer && node.is_number()) || (field.extra.shorthand_text && node.is_string()) ||
          (field.extra.shorthand_texts && node.is_array());
 }
@@ -66,7 +68,7 @@ void decode_shorthand(Decoder& decoder, const Field& field, const Item& item, vo
 std::string expected(const Field& field) {
   std::vector<std::string_view> forms;
   if (field.extra.shorthand_integer) forms.push_back("a whole number");
-  if (field.extra.shorthand_text) forms.push_back("a string");
+  if (field.extra.shorthand_text && field.extra.record != &kPoolRecord) forms.push_back("a string");
   if (field.extra.shorthand_texts) forms.push_back("an array of strings");
   if (field.shape == Shape::records)
     return forms.empty() ? "an array of tables" : fmt::format("an array, each {} or a table", fmt::join(forms, " or "));
@@ -87,7 +89,7 @@ std::string form_to_write(const Field& field, const toml::node& value) {
 
 void decode_one(Decoder& decoder, const Field& field, const Item& item, void* object, const Path& path) {
   decoder.count_record(item.where);
-  if (has_shorthand(field, *item.value)) return decode_shorthand(decoder, field, item, object, path);
+  if (has_shorthand(field, *item.value, path)) return decode_shorthand(decoder, field, item, object, path);
   const toml::table* table = item.value->as_table();
   if (!table) {
     decoder.error("wrong-type", range_of(*item.value),

@@ -20,7 +20,9 @@ std::vector<std::string_view> known_in_place() {
   return names;
 }
 
-const Field* find_attribute(std::string_view name) {
+/// A place may have the name of a key that describes machines, because none of those takes a table.
+const Field* find_attribute(std::string_view name, const toml::node& value) {
+  if (is_machine_key(name) && value.is_table()) return nullptr;
   for (const Field& field : kPlaceRecord.fields)
     if (field.name == name) return &field;
   return nullptr;
@@ -115,7 +117,7 @@ bool yields_role(const toml::table& table) {
   for (const auto& [key, value] : table) {
     if (is_role_key(key.str())) return true;
     const toml::table* inner = value.as_table();
-    if (inner && !find_attribute(key.str()) && yields_role(*inner)) return true;
+    if (inner && !find_attribute(key.str(), value) && yields_role(*inner)) return true;
   }
   return false;
 }
@@ -126,7 +128,7 @@ bool report_misspelt_role(Decoder& decoder, const Item& place, const Path& path)
   bool reported = false;
   for (const Item& item : items_of(*place.value->as_table())) {
     const Path inner{&path, item.key};
-    if (find_attribute(item.key)) continue;
+    if (find_attribute(item.key, *item.value)) continue;
     if (!text::nearest(item.key, kRoleKeys).empty()) {
       report_unknown_key(decoder, item, path.text(), known_in_place());
       reported = true;
@@ -140,7 +142,7 @@ bool report_misspelt_role(Decoder& decoder, const Item& place, const Path& path)
 bool yields_attribute(const toml::table& table) {
   for (const auto& [key, value] : table) {
     const toml::table* inner = value.as_table();
-    if (find_attribute(key.str()) || (inner && yields_attribute(*inner))) return true;
+    if (find_attribute(key.str(), value) || (inner && yields_attribute(*inner))) return true;
   }
   return false;
 }
@@ -157,11 +159,11 @@ PlaceSpec decode_place(Decoder& decoder, const Item& item, const Path& path) {
     place.holds_roles = place.holds_roles || is_role_key(inner.key);
     if (inner.key == "racks")
       decode_racks(decoder, inner, place, inner_path);
-    else if (const Field* field = find_attribute(inner.key))
+    else if (const Field* field = find_attribute(inner.key, *inner.value))
       decode_field(decoder, *field, inner, &place, inner_path);
     else
       decode_inner(decoder, inner, place, path);
-    if (decoder.findings.size() > before && inner.key != "racks" && find_attribute(inner.key))
+    if (decoder.findings.size() > before && inner.key != "racks" && find_attribute(inner.key, *inner.value))
       decoder.damaged.insert(place.where);
   }
   check_roles_once(decoder, place, path);

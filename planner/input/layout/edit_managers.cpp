@@ -13,6 +13,7 @@
 #include "planner/base/text/text_edit.hpp"
 #include "planner/base/toml_text/entries.hpp"
 #include "planner/base/toml_text/print_toml.hpp"
+#include "planner/input/layout/short_forms.hpp"
 
 namespace planner::layout {
 namespace {
@@ -53,13 +54,11 @@ bool is_below(const KeyPath& path, const KeyPath& outer) {
 class ManagerEditor {
  public:
   explicit ManagerEditor(std::string_view spec)
-      : spec_(spec), newline_(spec.find("\r\n") == std::string_view::npos ? "\n" : "\r\n") {
+      : spec_(spec), newline_(spec.find("\r\n") == std::string_view::npos ? "\n" : "\r\n"), written_(spec) {
     for (Entry& entry : toml_text::entries_of(spec)) {
       const KeyPath& path = entry.path;
-      const auto in_nodes = [&](std::size_t up) {
-        return path.size() > up + 1 && path[path.size() - 1 - up] == "nodes";
-      };
-      if (path.back() == "hostname" && (in_nodes(1) || in_nodes(2)))
+      const bool is_listed = path.size() > 2 && path[path.size() - 3] == "nodes" && path[path.size() - 2].starts_with('#');
+      if (is_listed && (path.back() == "hostname" || path.back() == "name"))
         hosts_[std::string(value_of(entry).substr(1, value_of(entry).size() - 2))] = {path.begin(), path.end() - 1};
       entries_.emplace(path, std::move(entry));
     }
@@ -85,8 +84,7 @@ class ManagerEditor {
   /// Counted machines are named by their position. So a lower count removes only the last machines, and a new machine
   /// would get the name of a removed one.
   bool change_place(const PlaceManagers& change, bool name_new) {
-    KeyPath place = path_of_place(change.place, false);
-    if (below(place).empty()) place = path_of_place(change.place, true);
+    const KeyPath place = written_place(change.place);
     const std::vector<KeyPath> pools = pools_of(place);
     const auto first_gone = std::ranges::find(change.today, false, &CountedManager::stays);
     const bool shifts = std::any_of(first_gone, change.today.end(), [](const auto& each) { return each.stays; });
@@ -114,6 +112,15 @@ class ManagerEditor {
   }
 
  private:
+  /// Returns the path of the table that has the managers of a zone or rack, or that gets them.
+  KeyPath written_place(std::string_view id) const {
+    for (const bool rack : {false, true}) {
+      KeyPath place = written_.path_of(path_with(path_of_place(id, rack), "managers"));
+      place.pop_back();
+      if (!below(place).empty()) return place;
+    }
+    return path_of_place(id, false);
+  }
   std::string_view value_of(const Entry& entry) const {
     return spec_.substr(entry.value.begin, entry.value.end - entry.value.begin);
   }
@@ -203,7 +210,7 @@ class ManagerEditor {
 
   /// Removes a machine from the lists of domains and labels.
   void forget(const std::string& host) {
-    for (const KeyPath& lists : {KeyPath{"domains"}, KeyPath{"cluster", "labels"}})
+    for (const KeyPath& lists : {KeyPath{"domains"}, written_.path_of({"cluster", "labels"})})
       for (const Entry* entry : below(lists))
         if (const std::string_view value = value_of(*entry);
             entry->form == Entry::Form::item && value.size() > 2 && value.substr(1, value.size() - 2) == host)
@@ -291,7 +298,8 @@ class ManagerEditor {
     if (!value_of(first).starts_with("[[")) replace(first.value, fmt::format("[{}]", value_of(first)));
     std::string text = spec_.ends_with('\n') ? "" : std::string(newline_);
     for (const std::vector<std::string>& keys : tables)
-      text += fmt::format("{0}[[{1}.managers]]{0}{2}{0}", newline_, fmt::join(place, "."), fmt::join(keys, newline_));
+      text += fmt::format("{0}[[{1}]]{0}{2}{0}", newline_, fmt::join(path_with(place, "managers"), "."),
+                          fmt::join(keys, newline_));
     insert(spec_.size(), std::move(text));
   }
 
@@ -319,6 +327,8 @@ class ManagerEditor {
 
   /// Writes `managers` before the first key of the place, in the same form.
   void write_key(const KeyPath& place, const std::string& value) {
+    if (below(place).empty())  // Only the machines of [[nodes]] name this zone.
+      return insert(spec_.size(), fmt::format("{1}[{0}]{1}managers = {2}{1}", fmt::join(place, "."), newline_, value));
     const Entry& first = *below(place).front();
     const std::size_t own = first.parts[first.parts.size() - (first.path.size() - place.size())];
     const std::string_view prefix = spec_.substr(first.parts.front(), own - first.parts.front());
@@ -333,6 +343,7 @@ class ManagerEditor {
 
   std::string_view spec_;
   std::string_view newline_;
+  WrittenPaths written_;
   std::map<KeyPath, Entry> entries_;
   std::map<std::string, KeyPath> hosts_;
   std::map<KeyPath, int> counted_;  // Maps each pool to the change in its number of managers.

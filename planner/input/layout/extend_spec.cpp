@@ -7,6 +7,7 @@
 
 #include "planner/base/text/path.hpp"
 #include "planner/input/layout/decode.hpp"
+#include "planner/input/layout/short_forms.hpp"
 
 namespace planner::layout {
 namespace {
@@ -79,6 +80,7 @@ Bases extend_spec(toml_text::TomlReading& spec, std::string_view file, const mod
     chain.push_back(shown);
     bases.paths.push_back(path);
     toml_text::TomlReading base = toml_text::read_toml(*reading.text, shown, std::to_string(index));
+    expand_settings(base, shown);
     std::ranges::move(base.findings, std::back_inserter(spec.findings));
     spec.complete = spec.complete && base.complete;
     if (!base.complete) break;

@@ -73,6 +73,7 @@ struct Extra {
   bool shorthand_text = false;     // … or as one string
   bool shorthand_texts = false;    // … or as an array of strings
   bool required = false;
+  std::string_view also = {};  // another spelling of the key
 };
 
 struct Field {

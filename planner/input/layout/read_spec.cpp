@@ -13,6 +13,7 @@
 #include "planner/input/layout/decode_places.hpp"
 #include "planner/input/layout/extend_spec.hpp"
 #include "planner/input/layout/records.hpp"
+#include "planner/input/layout/short_forms.hpp"
 
 namespace planner::layout {
 namespace {
@@ -117,6 +118,8 @@ void decode_spec(Decoder& decoder, const toml::table& table, Spec& spec) {
       decode_top(decoder, item, spec);
   }
   check_case(decoder, spec.places, {});
+  // After an empty [us.west], a bare [az-1] is meant to be in that region.
+  if (std::ranges::count(decoder.findings, "invalid-place", &text::Finding::rule) == 0) gather_loose_zones(spec.places);
 }
 
 }  // namespace
@@ -124,7 +127,9 @@ void decode_spec(Decoder& decoder, const toml::table& table, Spec& spec) {
 SpecReading read_spec(std::string_view text, std::string_view file, const model::FileLookup& read) {
   SpecReading reading;
   toml_text::TomlReading toml = toml_text::read_toml(text, file);
+  expand_settings(toml, file);
   Bases bases = extend_spec(toml, file, read);
+  expand_nodes(toml, file);
   reading.complete = toml.complete;
   reading.allowances = text::read_allowances(toml.comments);
   std::ranges::move(bases.allowances, std::back_inserter(reading.allowances));

@@ -17,6 +17,9 @@ extern const Record kFailureRecord;
 /// Returns whether the key is one of `managers loadbalancer loadbalancers workers services nodes racks`.
 bool is_role_key(std::string_view key);
 
+/// Returns true for the keys that describe a machine, and that a place passes on to all its nodes, such as `cpus`.
+bool is_machine_key(std::string_view key);
+
 // What several declarations use.
 
 inline constexpr std::string_view kRoles[] = {"manager", "loadbalancer", "worker", "service"};

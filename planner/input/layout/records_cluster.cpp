@@ -291,7 +291,8 @@ const Record kNetworkRecord{
     "network", "Options of `docker swarm init`, tunnels, firewall and load balancers.",
     R"([network]
 address_pool = "10.77.0.0/16"
-mtu = 1450)",
+mtu = 1450
+ssh_user = "deploy")",
     kNetworkFields};
 
 const Field kCheckFields[] = {
@@ -328,9 +329,12 @@ overrides = { FR = { first = ["eu.west"] } })",
     kDnsOverrideFields, nullptr, override_from};
 
 const Field kDnsFields[] = {
-    field<&DnsSpec::zone>("zone", Shape::text, "DNS zone that holds the records.", {.grammar = &kZoneName}),
+    field<&DnsSpec::domain>("domain", Shape::text, "A name that clients resolve, in addition to `records`.",
+                            {.grammar = &kZoneName}),
+    field<&DnsSpec::zone>("zone", Shape::text, "DNS zone that holds the records.",
+                          {.fallback = "`domain`", .grammar = &kZoneName}),
     field<&DnsSpec::records>("records", Shape::text_or_texts, "Names that clients resolve.",
-                             {.fallback = "www", .grammar = &kDnsName}),
+                             {.fallback = "www, unless there is a `domain`", .grammar = &kDnsName}),
     field<&DnsSpec::domains>("domains", Shape::text_map,
                              "Domains of your users, each with the region that runs its requests, or \"nearest\": "
                              "{ \"shop.example\" = \"nearest\" }. Only with edges."),
@@ -349,7 +353,8 @@ const Field kDnsFields[] = {
     field<&DnsSpec::ttl>("ttl", Shape::integer, "How long a client may cache an answer.",
                          {.fallback = "60", .unit = "seconds", .min = 0, .max = 2147483647}),
     field<&DnsSpec::providers>("providers", Shape::text_or_texts,
-                               "DNS servers and providers to write configuration for.", {.fallback = "all"}),
+                               "DNS servers and providers to write configuration for.",
+                               {.fallback = "all", .also = "provider"}),
     field<&DnsSpec::servers>("servers", Shape::text_or_texts,
                              "Your own DNS servers for the zone, each by public address or name.",
                              {.fallback = "a load balancer in each of up to three regions", .grammar = &kServerName}),
@@ -377,7 +382,7 @@ const Field kStorageFields[] = {
                                 {.fallback = "a variable at deploy time"}),
     field<&StorageSpec::regions>("regions", Shape::text_or_texts,
                                  "Provider regions that hold the data; the first one takes the writes.",
-                                 {.fallback = "one"}),
+                                 {.fallback = "one", .also = "region"}),
     field<&StorageSpec::endpoint>("endpoint", Shape::text,
                                   "Address. Required for r2 and s3-compatible. `{bucket}` in its host name stands "
                                   "for the bucket, as in `https://{bucket}.example`.",
@@ -399,7 +404,7 @@ const Field kDatabaseFields[] = {
                                   {.fallback = "unset", .choices = kHostings}),
     field<&DatabaseSpec::regions>("regions", Shape::text_or_texts,
                                   "Zones or regions that hold the data; the first one has the primary.",
-                                  {.fallback = "one region, which is not checked"}),
+                                  {.fallback = "one region, which is not checked", .also = "region"}),
     field<&DatabaseSpec::failover>(
         "failover", Shape::text,
         "automatic: a standby takes over by itself when the primary is lost; manual: the database stops with it.",
@@ -571,7 +576,9 @@ const Record kFailureRecord{
 availability = { mtbf = "2y", mttr = "4h" })",
     kFailureFields, nullptr, nullptr, true};
 const Record kSpecRecord{
-    "spec", "The sections of a spec. Any other top-level table is a zone, region or group.",
+    "spec",
+    "The sections of a spec. Any other top-level table is a zone, region or group. The keys of [cluster], [goals], "
+    "[stack] and [network], and `domain` of [dns], may also stand before the first table, or in [cluster].",
     R"(extends = "base.toml"
 
 [domains]

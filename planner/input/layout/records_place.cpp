@@ -1,4 +1,6 @@
 // Places, pools and named machines.
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <array>
 
@@ -15,8 +17,17 @@ constexpr std::string_view kDefaultTables[] = {"managers", "workers"};
 constexpr std::string_view kPlaceKinds[] = {"edge"};
 constexpr std::string_view kSystems[] = {"linux", "windows"};
 
-std::string count_from(void* object, const Decoded& value) {
-  static_cast<PoolSpec*>(object)->count = {value.integer, value.where};
+/// A string is a pool of one machine, which has that address or that host name.
+std::string pool_from(void* object, const Decoded& value) {
+  PoolSpec& pool = *static_cast<PoolSpec*>(object);
+  pool.count = {value.text.empty() ? value.integer : 1, value.where};
+  if (value.text.empty()) return {};
+  if (is_address(value.text))
+    pool.address = {{value.text, value.where}};
+  else if (is_host_name(value.text) && value.text.find_first_not_of("0123456789.") != std::string::npos)
+    pool.hostname = {value.text, value.where};
+  else
+    return fmt::format("\"{}\" is neither an IP address nor a host name", value.text);
   return {};
 }
 
@@ -91,14 +102,14 @@ const Field kPoolFields[] = {
 
 const Field kMachineFields[] = {
     field<&PoolSpec::hostname>("hostname", Shape::text, "Unique host name of the node.",
-                               {.grammar = &kHostName, .required = true}),
+                               {.grammar = &kHostName, .required = true, .also = "name"}),
     field<&PoolSpec::role>("role", Shape::text, "Role of the node.", {.choices = kRoles, .required = true}),
     field<&PoolSpec::defaults>("defaults", Shape::text,
                                "The table of [defaults] that describes this machine, for one that has changed its "
                                "role. The availability follows the role.",
                                {.fallback = "that of its role", .choices = kDefaultTables}),
     field<&PoolSpec::address>("address", Shape::text_or_texts, "Address that other nodes connect to.",
-                              {.grammar = &kAddress}),
+                              {.grammar = &kAddress, .also = "ip"}),
     field<&PoolSpec::public_address>(
         "public", Shape::text_or_texts,
         "Address that clients connect to, or one of IPv4 and one of IPv6. Tunnels and ssh use the first.",
@@ -129,6 +140,8 @@ const Record kLocationRecord{
 location = { lat = 53.3, lon = -6.3 })",
     kLocationFields};
 
+constexpr Extra kPools{.record = &kPoolRecord, .shorthand_integer = true, .shorthand_text = true};
+
 const Field kPlaceFields[] = {
     field<&PlaceSpec::location>("location", Shape::record, "Geographic coordinates.", {.record = &kLocationRecord}),
     field<&PlaceSpec::kind>("kind", Shape::text, "edge: close to users, stateless, outside the Swarm.",
@@ -148,17 +161,23 @@ const Field kPlaceFields[] = {
                            {.unit = "bytes", .min = 576, .max = 65535}),
     field<&PlaceSpec::subnet>("subnet", Shape::text, "IP network that holds the `address` of each of its nodes.",
                               {.grammar = &kCidr}),
+    field<&PlaceSpec::machines, &PoolSpec::cpus>(
+        "cpus", Shape::number, "Processors of each node in this location, unless its pool says otherwise.", kCpus.extra),
+    field<&PlaceSpec::machines, &PoolSpec::memory>("memory", Shape::size, "The same for memory.", kMemory.extra),
+    field<&PlaceSpec::machines, &PoolSpec::arch>("arch", Shape::text, "The same for the architecture.", kArch.extra),
+    field<&PlaceSpec::machines, &PoolSpec::instance_type>("instance_type", Shape::text,
+                                                          "The same for the kind of machine.", kInstanceType.extra),
     field<&PlaceSpec::managers>("managers", Shape::record_or_records, "Managers: the members of the Raft group.",
-                                {.record = &kPoolRecord, .shorthand_integer = true}),
+                                kPools),
     field<&PlaceSpec::loadbalancer>("loadbalancer", Shape::record_or_records, "Load balancers.",
-                                    {.record = &kPoolRecord, .shorthand_integer = true}),
+                                    kPools),
     field<&PlaceSpec::loadbalancers>("loadbalancers", Shape::record_or_records, "Another spelling of `loadbalancer`.",
-                                     {.record = &kPoolRecord, .shorthand_integer = true}),
+                                     kPools),
     field<&PlaceSpec::workers>("workers", Shape::record_or_records, "Nodes that run services.",
-                               {.record = &kPoolRecord, .shorthand_integer = true}),
+                               kPools),
     field<&PlaceSpec::services>("services", Shape::record_or_records,
                                 "Hosts that each run the whole stack on their own (decentralized plans and edges).",
-                                {.record = &kPoolRecord, .shorthand_integer = true}),
+                                kPools),
     field<&PlaceSpec::nodes>("nodes", Shape::records, "Named machines, in addition to the counts.",
                              {.record = &kMachineRecord}),
 };
@@ -172,12 +191,15 @@ cpus = 4
 memory = "16GiB")",
     kDefaultFields};
 const Record kPoolRecord{
-    "pool", "A set of identical nodes: a number, this table, or an array of such tables.",
+    "pool",
+    "A set of identical nodes: a number, this table, or an array of such tables. In an array, a host name or an "
+    "address stands for one node, as in `workers = [\"alpha\", \"10.0.0.12\"]`.",
     R"([eu.west.d]
 workers = [{ count = 2 }, { count = 1, name = "gpu", labels = { gpu = "true" } }])",
-    kPoolFields, nullptr, count_from};
+    kPoolFields, nullptr, pool_from};
 const Record kMachineRecord{
-    "node", "One machine.",
+    "node",
+    "One machine. It may also stand in `[[nodes]]` at the top level, with the keys `region` and `zone`.",
     R"([eu.west.d]
 nodes = [{ hostname = "db-1", role = "worker", address = "10.0.4.11" }])",
     kMachineFields};
@@ -186,7 +208,8 @@ const Record kPlaceRecord{
     "A table with nodes is a zone. A table of zones is a region, and a table of regions is a group, such as a "
     "continent. A zone may have racks, such as `[eu.west.a.racks.r1]`. All of these locations take the same keys. "
     "A zone may also stand on one line, as in `[az-1] managers = 1, workers = 10`, which `swarmplan fmt` turns into "
-    "valid TOML.",
+    "valid TOML. Zones that come before the first region are in the region `main`. A spec without locations may have "
+    "`managers` and `workers` at the top level, which is then the zone `main.a`.",
     R"([eu.west.a]  # zone a of the region eu.west
 managers = 1
 workers = 2
@@ -199,6 +222,10 @@ workers = 2
 managers = 1
 workers = 2)",
     kPlaceFields};
+
+bool is_machine_key(std::string_view key) {
+  return key == "cpus" || key == "memory" || key == "arch" || key == "instance_type";
+}
 
 bool is_role_key(std::string_view key) {
   constexpr std::string_view kKeys[] = {"managers", "loadbalancer", "loadbalancers", "workers",

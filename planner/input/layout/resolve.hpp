@@ -62,6 +62,7 @@ struct Resolver {
 struct Inherited {
   TextMap labels;  // the innermost place wins
   std::string engine;
+  PoolSpec machines;  // as in PlaceSpec
   bool edge = false;
 };
 

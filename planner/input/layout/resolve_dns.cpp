@@ -175,13 +175,19 @@ void resolve_dns(Resolver& resolver) {
   const DnsSpec& spec = *resolver.spec.dns;
   model::Dns dns;
   if (spec.ttl) dns.ttl = static_cast<int>(spec.ttl->value);
-  const std::string zone = spec.zone ? text::lower_case(spec.zone->value) : std::string();
-  for (Located<std::string> name : spec.records) {
+  const std::string zone = text::lower_case(text_of(spec.zone ? spec.zone : spec.domain));
+  Texts names = spec.records;
+  if (spec.domain) names.insert(names.begin(), *spec.domain);
+  for (Located<std::string> name : names) {
     name.value = text::lower_case(name.value);  // DNS ignores case
     const std::string full = full_name(name.value, zone);
-    check_zone(resolver, name, full, zone);
+    if (!spec.domain || name.where != spec.domain->where) check_zone(resolver, name, full, zone);
     if (std::ranges::count(dns.names, full) == 0) dns.names.push_back(full);
   }
+  if (spec.domain && dns.names.front() != text::lower_case(spec.domain->value))
+    resolver.decoder.error("invalid-value", spec.domain->where,
+                           fmt::format("dns.domain: {} is not in the zone {}", spec.domain->value, zone),
+                           "write the whole name, or remove `zone`");
   if (dns.names.empty()) dns.names.push_back(full_name("www", zone));
   dns.zone = zone;
   dns.where = spec.zone ? spec.zone->where : spec.where;

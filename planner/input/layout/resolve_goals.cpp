@@ -12,6 +12,7 @@ namespace planner::layout {
 bool known_level(Resolver& resolver, const Located<std::string>& level, std::string_view what) {
   const std::vector<std::string>& levels = resolver.cluster.topology.levels;
   if (std::find(levels.begin(), levels.end(), level.value) != levels.end()) return true;
+  if (resolver.cluster.topology.places.empty()) return false;  // Every location has an error of its own.
   const std::vector<std::string_view> names(levels.begin(), levels.end());
   const std::string_view near = text::nearest(level.value, names);
   const char* hint = level.value == "rack" ? ". Racks stand under `racks` in a zone, as in [dc1.hall-a.racks.r1]"

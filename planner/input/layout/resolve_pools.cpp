@@ -104,11 +104,12 @@ model::Availability availability_of(const Resolver& resolver, const PoolSpec& sp
                                                                : model::Availability::active;
 }
 
-void copy_sizes(model::Pool& pool, const PoolSpec& spec, const PoolSpec* defaults) {
-  if (const Number& cpus = either(spec.cpus, defaults, &PoolSpec::cpus)) pool.cpus = cpus->value;
-  if (const Integer& memory = either(spec.memory, defaults, &PoolSpec::memory)) pool.memory = memory->value;
-  if (const Text& arch = either(spec.arch, defaults, &PoolSpec::arch)) pool.arch = arch->value;
-  pool.instance_type = text_of(either(spec.instance_type, defaults, &PoolSpec::instance_type));
+void copy_sizes(model::Pool& pool, const PoolSpec& spec, const PoolSpec& of_place, const PoolSpec* defaults) {
+  const auto nearest = [&](auto member) { return either(either(spec.*member, &of_place, member), defaults, member); };
+  if (const Number& cpus = nearest(&PoolSpec::cpus)) pool.cpus = cpus->value;
+  if (const Integer& memory = nearest(&PoolSpec::memory)) pool.memory = memory->value;
+  if (const Text& arch = nearest(&PoolSpec::arch)) pool.arch = arch->value;
+  pool.instance_type = text_of(nearest(&PoolSpec::instance_type));
   if (const Text& os = either(spec.os, defaults, &PoolSpec::os)) pool.os = os->value;
   if (const Integer& requests = either(spec.requests, defaults, &PoolSpec::requests)) pool.requests = requests->value;
   const IntegerMap& generic = spec.generic.empty() && defaults ? defaults->generic : spec.generic;
@@ -136,7 +137,7 @@ model::Pool make_pool(Resolver& resolver, const PoolSpec& spec, model::PlaceInde
   pool.where = spec.where;
   pool.availability = availability_of(resolver, spec, defaults_of(resolver.spec, role), role);
   pool.in_swarm = resolver.cluster.control == model::Control::centralized && !inherited.edge;
-  copy_sizes(pool, spec, defaults);
+  copy_sizes(pool, spec, inherited.machines, defaults);
   TextMap labels = defaults ? defaults->labels : TextMap{};
   labels.insert(labels.end(), inherited.labels.begin(), inherited.labels.end());
   labels.insert(labels.end(), spec.labels.begin(), spec.labels.end());

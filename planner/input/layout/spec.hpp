@@ -78,6 +78,7 @@ struct PlaceSpec {
   Integer mtu;
   Texts home, domains;
   TextMap labels;
+  PoolSpec machines;  // only the keys of layout::is_machine_key
   std::vector<PoolSpec> managers, loadbalancer, loadbalancers, workers, services, nodes;
   bool holds_roles = false;  // has a role key, even if 0 or empty
   std::vector<PlaceSpec> racks;
@@ -152,7 +153,7 @@ struct DnsOverrideSpec {
 
 struct DnsSpec {
   text::SourceRange where;
-  Text zone;
+  Text zone, domain;
   Texts records, providers, servers, caa;
   TextMap domains;
   std::vector<DnsOverrideSpec> overrides;

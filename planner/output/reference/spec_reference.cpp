@@ -46,7 +46,7 @@ std::string type_of(const layout::Field& field) {
   std::string text = extra.choices.empty() ? "string" : fmt::format("one of `{}`", fmt::join(extra.choices, "` `"));
   std::string record = extra.record ? link(*extra.record) : "";
   if (extra.shorthand_integer) record = "integer or " + record;
-  if (extra.shorthand_text) record = "string or " + record;
+  if (extra.shorthand_text && extra.record != &layout::kPoolRecord) record = "string or " + record;
   if (extra.shorthand_texts) record = "array of strings, or " + record;
   switch (field.shape) {
     case layout::Shape::text: return text;
@@ -78,6 +78,7 @@ void row(std::string& page, const layout::Field& field) {
     doc += fmt::format(" {} be {}.", field.shape == layout::Shape::record_map ? "NAME must" : "Must",
                        field.extra.grammar->words);
   if (field.has_implied_unit()) doc += fmt::format(" In {}.", field.extra.unit);
+  if (!field.extra.also.empty()) doc += fmt::format(" Also written `{}`.", field.extra.also);
   const std::string_view fallback = field.extra.required ? "**required**" : field.extra.fallback;
   page += fmt::format("| `{}` | {} | {} | {} |\n", field.name, escape(type_of(field)), escape(fallback), escape(doc));
 }

@@ -6,6 +6,7 @@
 #include "planner/input/layout/compose_settings.hpp"
 #include "planner/input/layout/place_names.hpp"
 #include "planner/input/layout/records.hpp"
+#include "planner/input/layout/short_forms.hpp"
 #include "planner/output/languages/json_text.hpp"
 #include "planner/output/reference/reference_texts.hpp"
 #include "planner/output/reference/schema_typos.hpp"
@@ -51,13 +52,14 @@ Json any_of(std::vector<Json> forms) {
 }
 
 /// Returns one record in all its forms: table and shorthand.
-Json one(const layout::Field& field) {
+Json one(const layout::Field& field, bool in_array = false) {
   std::vector<Json> forms{reference(*field.extra.record)};
   if (field.extra.shorthand_integer) {
     layout::Field first = field.extra.record->fields.front();
     forms.push_back(number(first, "integer"));
   }
-  if (field.extra.shorthand_text) forms.push_back({{"type", "string"}});
+  if (field.extra.shorthand_text && (in_array || field.extra.record != &layout::kPoolRecord))
+    forms.push_back({{"type", "string"}});
   if (field.extra.shorthand_texts) forms.push_back({{"type", "array"}, {"items", {{"type", "string"}}}});
   return any_of(forms);
 }
@@ -84,7 +86,7 @@ Json shape_of(const layout::Field& field) {
     case layout::Shape::number_table: return map_of(map_of(number(field, "number")));
     case layout::Shape::record: return one(field);
     case layout::Shape::records: return list_of(one(field));
-    case layout::Shape::record_or_records: return any_of({one(field), list_of(one(field))});
+    case layout::Shape::record_or_records: return any_of({one(field), list_of(one(field, true))});
     case layout::Shape::record_map: return map_of(one(field));
     case layout::Shape::text_list_map: {
       const Json list = list_of({{"type", "string"}});
@@ -114,7 +116,12 @@ Json object_of(const layout::Record& record) {
   json["properties"] = Json::object();
   for (const layout::Field& field : record.fields) {
     json["properties"][std::string(field.name)] = property(field);
-    if (field.extra.required) required.push_back(field.name);
+    if (!field.extra.also.empty()) json["properties"][std::string(field.extra.also)] = property(field);
+    if (!field.extra.required) continue;
+    if (field.extra.also.empty())
+      required.push_back(field.name);
+    else
+      json["anyOf"] = {Json{{"required", {field.name}}}, Json{{"required", {field.extra.also}}}};
   }
   if (!required.empty()) json["required"] = required;
   json["additionalProperties"] = record.rest ? shape_of(*record.rest) : Json(false);
@@ -167,6 +174,34 @@ void add_compose_keys(Json& service) {
   }
 }
 
+/// A place may have the name of this key.
+void allow_place(Json& field) {
+  const Json place{{"type", "object"}, {"allOf", Json::array({Json{{"$ref", "#/definitions/place"}}})}};
+  field = Json{{"description", field["description"]}, {"anyOf", Json::array({field, place})}};
+}
+
+/// Adds the keys that may stand at the top level or in [cluster].
+void add_loose_keys(Json& root, Json& definitions) {
+  Json loose = Json::object();
+  for (const layout::LooseKey& key : layout::loose_keys()) loose[std::string(key.field->name)] = property(*key.field);
+  for (const layout::Field& field : layout::kPlaceRecord.fields)
+    if (layout::is_loose_key_of_zone(field.name)) loose[std::string(field.name)] = property(field);
+  Json machine = definitions["node"];
+  machine["properties"]["region"] = {{"type", "string"}, {"description", "Region of the node."}};
+  machine["properties"]["zone"] = {{"type", "string"}, {"description", "Zone of the node."}};
+  loose["nodes"]["items"] = std::move(machine);
+
+  Json& cluster = definitions["cluster"];
+  for (const auto& [key, form] : loose.items()) {
+    cluster["properties"].emplace(key, form);
+    Json& field = root["properties"][key];
+    if (field.is_null())
+      allow_place(field = form);
+    else
+      field = Json{{"description", field["description"]}, {"anyOf", Json::array({field, form})}};
+  }
+}
+
 /// Allows places inside places, but not inside racks.
 void open_places(Json& definitions) {
   Json rack = definitions["place"];
@@ -178,6 +213,8 @@ void open_places(Json& definitions) {
                                       {"description", "Racks by name."},
                                       {"propertyNames", name},
                                       {"additionalProperties", Json{{"$ref", "#/definitions/rack"}}}};
+  for (const layout::Field& field : layout::kPlaceRecord.fields)
+    if (layout::is_machine_key(field.name)) allow_place(place["properties"][std::string(field.name)]);
   place["propertyNames"] = name;
   place["additionalProperties"] = Json{{"$ref", "#/definitions/place"}};
 }
@@ -201,10 +238,8 @@ std::string emit_spec_schema() {
   definitions.erase("spec");
   root["propertyNames"] = Json{{"pattern", layout::kPlaceName.pattern}};
   root["additionalProperties"] = Json{{"$ref", "#/definitions/place"}};
-  for (const char* key : {"extends", "stacks"}) {  // A place may have one of these names.
-    Json& field = root["properties"][key];
-    field = Json{{"description", field["description"]}, {"anyOf", Json::array({field, root["additionalProperties"]})}};
-  }
+  for (const char* key : {"extends", "stacks"}) allow_place(root["properties"][key]);
+  add_loose_keys(root, definitions);
   add_typos_of_places(root, definitions);
   add_typos_of_levels(root);
   root["definitions"] = definitions;
