@@ -9,6 +9,7 @@
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/layout/short_forms.hpp"
 #include "planner/output/report/steps/replacement_steps.hpp"
 
 namespace planner::report_fix {

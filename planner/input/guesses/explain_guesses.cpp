@@ -1,111 +1,123 @@
 #include "planner/input/guesses/explain_guesses.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
-#include <numeric>
+#include <array>
+#include <map>
+#include <set>
 
-#include "planner/base/text/index.hpp"
-#include "planner/base/text/wording.hpp"
-#include "planner/base/toml_text/read_toml.hpp"
-#include "planner/input/guesses/print_draft.hpp"
-#include "planner/input/guesses/rewrites.hpp"
-#include "planner/input/layout/decode.hpp"
+#include "planner/base/text/word_list.hpp"
+#include "planner/input/guesses/replacements.hpp"
+#include "planner/input/layout/decode_places.hpp"
+#include "planner/input/layout/records.hpp"
+#include "planner/input/layout/short_forms.hpp"
 
 namespace planner::guesses {
 namespace {
 
-/// A first guess is short, and the rewrites look keys up one by one.
-constexpr std::size_t kLongestGuess = 32'000;  // bytes
-constexpr std::size_t kMostLinesShown = 60;
+using layout::Field;
+using layout::Item;
+using layout::Record;
 
-Value value_of(const toml::node& node, text::SourceRange where) {
-  Value value{.where = where};
-  if (const toml::table* table = node.as_table()) {
-    value.has_header = !table->is_inline();
-    for (const layout::Item& item : layout::items_of(*table))
-      value.items.emplace_back(value_of(*item.value, item.where)).key = item.key;
-  } else if (const toml::array* array = node.as_array()) {
-    value.kind = Value::Kind::list;
-    for (const toml::node& each : *array)
-      value.items.emplace_back(value_of(each, layout::range_of(each))).has_header = false;
-  } else {
-    value.kind = node.is_number() || node.is_boolean() ? Value::Kind::plain : Value::Kind::text;
-    value.text = node.is_boolean()          ? fmt::format("{}", node.value_or(false))
-                 : node.is_integer()        ? fmt::format("{}", node.value_or(std::int64_t{0}))
-                 : node.is_floating_point() ? fmt::format("{}", node.value_or(0.0))
-                                            : node.value_or(std::string());
-    if (node.is_floating_point() && value.text.find_first_of(".ein") == std::string::npos) value.text += ".0";
-  }
-  return value;
+const Field* field_named(const Record& record, std::string_view key) {
+  const auto found = std::ranges::find(record.fields, key, &Field::name);
+  return found == record.fields.end() ? record.rest : &*found;
 }
 
-std::vector<text::Finding> findings_of_mistakes(const Draft& draft, std::string_view file) {
-  std::vector<Mark> order(draft.mistakes.size());
-  std::iota(order.begin(), order.end(), Mark{0});
-  std::ranges::stable_sort(order, {}, [&](Mark mark) { return draft.mistakes[mark].finding.where; });
-  std::vector<text::Finding> findings;
-  std::set<Mark> shown;
-  for (const Mark mark : order) {
-    const Mistake& mistake = draft.mistakes[mark];
-    text::Finding& finding = findings.emplace_back(mistake.finding);
-    finding.file = file;
-    if (mistake.others > 0) finding.message += "; the same in " + text::counted(mistake.others, "more place");
-    const std::vector<DraftLine> lines = marked_lines(draft.root, mark, shown);
-    if (lines.empty() && !marked_lines(draft.root, mark, {}).empty()) finding.help += ", as in the lines above";
-    shown.insert(mark);
-    finding.has_lines = !lines.empty();
-    if (finding.has_lines) finding.help += ':';
-    for (std::size_t i = 0; i < std::min(lines.size(), kMostLinesShown); ++i) finding.help += '\n' + lines[i].text;
-    if (lines.size() > kMostLinesShown) finding.help += "\n# and so on";
-  }
-  return findings;
+/// Returns the table that is about the same thing as an unknown key. It only chooses the example.
+const Record& topic_of(const Record& record, std::string_view key) {
+  const std::array<std::pair<const Record*, std::string_view>, 5> topics{{
+      {&layout::kMachineRecord, " host hosts machine machines node server servers "},
+      {&layout::kPoolRecord, " gpu gpus gpu_nodes gpu_workers node_pools pool pools "},
+      {&layout::kServiceRecord, " app apps service "},
+      {field_named(layout::kSpecRecord, "network")->extra.record, " ssh "},
+      {&layout::kPlaceRecord, " azs region regions zone zones "},
+  }};
+  if (&record == &layout::kServiceRecord) return record;
+  for (const auto& [topic, words] : topics)
+    if (text::is_listed(key, words)) return *topic;
+  return &record == &layout::kSpecRecord ? layout::kPlaceRecord : record;
 }
 
-/// Returns the errors that are left in the draft, at their positions in the user's file.
-std::vector<text::Finding> errors_left(const Draft& draft, std::string_view file, std::vector<text::Finding> before) {
-  const std::vector<DraftLine> lines = all_lines(draft.root);
-  std::string text;
-  for (const DraftLine& line : lines) text += line.text + '\n';
-  std::vector<text::Finding> errors = layout::read_cluster(text, file).findings;
-  for (text::Finding& error : errors) {
-    error.where = lines.empty() ? text::SourceRange()
-                                : lines[std::min(at(std::max(error.where.line, 1)), lines.size()) - 1].where;
-    auto same = std::ranges::find(before, error.message, &text::Finding::message);
-    if (same == before.end())  // A message may name a line of the draft.
-      same = std::ranges::find_if(before, [&](const text::Finding& each) {
-        return each.rule == error.rule && each.where.line == error.where.line && each.rule == "duplicate-name";
-      });
-    if (same == before.end()) continue;
-    error = std::move(*same);
-    before.erase(same);
+class Examples {
+ public:
+  explicit Examples(std::vector<text::Finding>& findings) {
+    for (text::Finding& finding : findings) findings_.emplace(finding.where, &finding);
   }
-  return errors;
-}
+
+  void add_to_table(const Record& record, const toml::table& table) {
+    const bool has_places = &record == &layout::kSpecRecord || &record == &layout::kPlaceRecord;
+    for (const Item& item : layout::items_of(table)) {
+      const Field* field = field_named(record, item.key);
+      if (field != nullptr)
+        add_to_value(record, *field, *item.value);
+      else if (!add_to_unknown_key(record, table, item) && has_places && item.value->is_table())
+        add_to_table(layout::kPlaceRecord, *item.value->as_table());
+    }
+  }
+
+ private:
+  text::Finding* finding_at(text::SourceRange where, std::string_view rules) const {
+    for (auto [each, end] = findings_.equal_range(where); each != end; ++each)
+      if (text::is_listed(each->second->rule, rules)) return each->second;
+    return nullptr;
+  }
+
+  /// Each example is printed once.
+  void add_example(text::Finding& finding, const Record& record) {
+    if (!shown_.insert(&record).second) return;
+    finding.help += finding.help.ends_with('.') ? " For example:\n" : ". For example:\n";
+    finding.help += record.example;
+    finding.has_lines = true;
+  }
+
+  /// Returns false if the key is not reported, as for a place.
+  bool add_to_unknown_key(const Record& record, const toml::table& table, const Item& item) {
+    const bool is_place = item.value->is_table() && layout::yields_role(*item.value->as_table());
+    text::Finding* finding = finding_at(item.where, is_place ? " unknown-key " : " unknown-key invalid-place ");
+    if (finding == nullptr) return false;
+    if (std::string replacement = replacement_for(record, table, item); !replacement.empty()) {
+      finding->message = finding->message.substr(0, finding->message.find("; did you mean"));
+      finding->help = std::move(replacement);
+      finding->has_lines = true;
+    } else if (finding->help.starts_with("remove it")) {  // Any other fix already says what to write.
+      add_example(*finding, topic_of(record, item.key));
+    }
+    return true;
+  }
+
+  void add_to_value(const Record& record, const Field& field, const toml::node& value) {
+    const Record* inner = field.extra.record;
+    if (text::Finding* finding = finding_at(layout::range_of(value), " wrong-type ");
+        finding && finding->help.empty()) {
+      finding->help = std::string(field.name) + ": " + std::string(field.doc);
+      if (inner != nullptr || record.example.find("\n" + std::string(field.name) + " = ") != std::string_view::npos)
+        add_example(*finding, inner != nullptr ? *inner : record);
+    }
+    if (const toml::array* list = value.as_array())
+      for (const toml::node& each : *list) add_to_value(record, field, each);
+    const toml::table* table = value.as_table();
+    if (table == nullptr) return;
+    if (inner != nullptr && field.shape != layout::Shape::record_map) return add_to_table(*inner, *table);
+    for (const Item& each : layout::items_of(*table))
+      if (inner != nullptr && each.value->is_table())
+        add_to_table(*inner, *each.value->as_table());
+      else
+        add_to_value(record, field, *each.value);
+  }
+
+  std::multimap<text::SourceRange, text::Finding*> findings_;
+  std::set<const Record*> shown_;
+};
 
 }  // namespace
 
 layout::Reading read_spec_with_advice(std::string_view text, std::string_view file, const model::FileLookup& read) {
   layout::Reading reading = layout::read_cluster(text, file, read);
-  const auto ends_reading = [](const text::Finding& each) {
-    return each.rule == "invalid-syntax" || each.rule == "too-large";
-  };
-  if (reading.cluster || text.size() > kLongestGuess || std::ranges::any_of(reading.findings, ends_reading))
-    return reading;
-  const toml_text::TomlReading written = toml_text::read_toml(text, file);
-  for (const auto& [key, value] : written.table)  // The rewrites need the whole spec in one text.
-    if (key == "extends" || value.value_or(std::string()).ends_with(".toml")) return reading;
-  Draft draft{value_of(written.table, {}), {}};
-  for (const text::Finding& error : reading.findings) draft.error_lines.insert(error.where.line);
-  for (const auto rewrite :
-       {rewrite_tables, rewrite_layout, rewrite_places, rewrite_settings, rewrite_services, rewrite_fields})
-    rewrite(draft);
-  if (draft.mistakes.empty()) return reading;
-  std::vector<text::Finding> left = errors_left(draft, file, reading.findings);
-  if (std::ranges::any_of(left, ends_reading)) return reading;
-  reading.findings = findings_of_mistakes(draft, file);
-  reading.findings.insert(reading.findings.end(), left.begin(), left.end());
-  std::ranges::stable_sort(reading.findings, {}, &text::Finding::where);
+  if (reading.cluster || std::ranges::count(reading.findings, "too-large", &text::Finding::rule) > 0) return reading;
+  toml_text::TomlReading written = toml_text::read_toml(text, file);
+  layout::expand_settings(written, file);
+  layout::expand_nodes(written, file);
+  Examples(reading.findings).add_to_table(layout::kSpecRecord, written.table);
   return reading;
 }
 

@@ -84,6 +84,7 @@ void resolve_stacks(Resolver& resolver);
 std::vector<model::Role> resolve_roles(Resolver& resolver, const Texts& on, std::string_view table);
 std::vector<model::Service> resolve_services(Resolver& resolver, const std::deque<ServiceSpec>& tables,
                                              const model::StackSource& stack);
+std::vector<model::Text> constraints_of_places(Resolver& resolver, const ServiceSpec& spec);
 void resolve_quorums(Resolver& resolver);
 void resolve_data_plane(Resolver& resolver);
 void resolve_dns(Resolver& resolver);

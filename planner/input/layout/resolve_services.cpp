@@ -175,6 +175,7 @@ model::Service make_service(Resolver& resolver, const ServiceSpec& spec, const m
   service.on = service.on_written ? resolve_roles(resolver, spec.on, "services." + spec.key)
                                   : model::default_roles(resolver.cluster, &stack);
   check_constraints(resolver, spec);
+  std::ranges::move(constraints_of_places(resolver, spec), std::back_inserter(service.constraints));
   resolve_spread(resolver, spec, service);
   check_ports(resolver, spec);
   check_mounts(resolver, spec);

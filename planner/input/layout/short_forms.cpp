@@ -81,8 +81,8 @@ class KeyMover {
     if (has_other_places) return;
 
     std::vector<std::string> keys = keys_in(spec_.table);
-    std::erase_if(keys,
-                  [&](const std::string& key) { return !is_loose_key_of_zone(key) || holds_role(*spec_.table.get(key)); });
+    std::erase_if(
+        keys, [&](const std::string& key) { return !is_loose_key_of_zone(key) || holds_role(*spec_.table.get(key)); });
     if (std::ranges::none_of(keys, is_role_key)) return;
     const TomlPath zone{std::string(kMainRegion), std::string(kOnlyZone)};
     for (const std::string& key : keys)
@@ -134,7 +134,8 @@ class KeyMover {
   void respell(const Record& record, toml::table& table, const TomlPath& path) {
     for (const Field& field : record.fields) {
       const toml::node* other = field.extra.also.empty() ? nullptr : table.get(field.extra.also);
-      if (other != nullptr) move_key(table, joined_path(path, field.extra.also), table, joined_path(path, field.name));
+      if (other != nullptr && !other->is_table())
+        move_key(table, joined_path(path, field.extra.also), table, joined_path(path, field.name));
     }
     const bool has_places = &record == &kSpecRecord || &record == &kPlaceRecord;
     for (auto&& [key, value] : table) {
@@ -157,7 +158,7 @@ class KeyMover {
         if (each.is_table()) respell(record, *each.as_table(), path);
     if (toml::table* table = all.as_table())
       for (auto&& [key, each] : *table)
-        if (each.is_table() && !holds_role(each)) respell(record, *each.as_table(), joined_path(path, key.str()));
+        if (each.is_table()) respell(record, *each.as_table(), joined_path(path, key.str()));
   }
 
   /// A machine that names no zone stays in the list.

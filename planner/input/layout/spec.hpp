@@ -103,7 +103,7 @@ struct ServiceSpec {
   Texts on;
   Integer per_zone;
   Flag global, strict_zone, edge, optional;
-  std::optional<TextList> spread, uses;
+  std::optional<TextList> spread, uses, regions, zones;
   Text data;
   std::optional<model::ComposeKeys> compose;
 };

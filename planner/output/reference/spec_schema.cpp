@@ -193,7 +193,7 @@ void add_loose_keys(Json& root, Json& definitions) {
 
   Json& cluster = definitions["cluster"];
   for (const auto& [key, form] : loose.items()) {
-    cluster["properties"].emplace(key, form);
+    cluster["properties"].emplace(key, Json(form));
     Json& field = root["properties"][key];
     if (field.is_null())
       allow_place(field = form);

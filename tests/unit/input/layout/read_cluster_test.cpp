@@ -68,7 +68,7 @@ TEST_CASE("errors in places") {
             "invalid-place",
             {3, 5},
             {"us holds a zone, az-1, and a region, west"}},
-           {"[a]\nworkers = 1\n", "invalid-place", {1, 2}, {"zone without a region"}},
+           {"[f.b]\nworkers = 1\n[a]\nworkers = 1\n", "invalid-place", {3, 2}, {"zone without a region"}},
            {"[us.west.az-1]\nlocation = { lat = 1, lon = 2 }\n[us.west.az-2]\nworkers = 1\n",
             "invalid-place",
             {1, 10},
