@@ -23,19 +23,19 @@ const Field* field_named(const Record& record, std::string_view key) {
   return found == record.fields.end() ? record.rest : &*found;
 }
 
-/// Returns the table that is about the same thing as an unknown key. It only chooses the example.
-const Record& topic_of(const Record& record, std::string_view key) {
+/// Returns the table that is about the same thing as an unknown key, or null. It only chooses the example.
+const Record* topic_of(const Record& record, std::string_view key) {
   const std::array<std::pair<const Record*, std::string_view>, 5> topics{{
-      {&layout::kMachineRecord, " host hosts machine machines node server servers "},
+      {&layout::kMachineRecord, " host hosts machine machines node nodes server servers "},
       {&layout::kPoolRecord, " gpu gpus gpu_nodes gpu_workers node_pools pool pools "},
       {&layout::kServiceRecord, " app apps service "},
       {field_named(layout::kSpecRecord, "network")->extra.record, " ssh "},
       {&layout::kPlaceRecord, " azs region regions zone zones "},
   }};
-  if (&record == &layout::kServiceRecord) return record;
+  if (&record == &layout::kServiceRecord) return nullptr;
   for (const auto& [topic, words] : topics)
-    if (text::is_listed(key, words)) return *topic;
-  return &record == &layout::kSpecRecord ? layout::kPlaceRecord : record;
+    if (text::is_listed(key, words)) return topic;
+  return nullptr;
 }
 
 class Examples {
@@ -79,8 +79,13 @@ class Examples {
       finding->message = finding->message.substr(0, finding->message.find("; did you mean"));
       finding->help = std::move(replacement);
       finding->has_lines = true;
+    } else if (const Record* topic = topic_of(record, item.key)) {
+      add_example(*finding, *topic);
     } else if (finding->help.starts_with("remove it")) {  // Any other fix already says what to write.
-      add_example(*finding, topic_of(record, item.key));
+      if (&record != &layout::kSpecRecord)
+        add_example(*finding, record);
+      else if (item.value->is_table() || layout::is_role_key(item.key))
+        add_example(*finding, layout::kPlaceRecord);
     }
     return true;
   }
@@ -89,7 +94,7 @@ class Examples {
     const Record* inner = field.extra.record;
     if (text::Finding* finding = finding_at(layout::range_of(value), " wrong-type ");
         finding && finding->help.empty()) {
-      finding->help = std::string(field.name) + ": " + std::string(field.doc);
+      finding->help = std::string(field.doc);
       if (inner != nullptr || record.example.find("\n" + std::string(field.name) + " = ") != std::string_view::npos)
         add_example(*finding, inner != nullptr ? *inner : record);
     }

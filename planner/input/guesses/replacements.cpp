@@ -2,8 +2,11 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "planner/base/text/word_list.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/layout/place_names.hpp"
 #include "planner/input/layout/records.hpp"
 
 namespace planner::guesses {
@@ -22,20 +25,33 @@ std::string pool_with_gpus(const toml::table& zone, std::string_view key, int co
                      text::counted(count, "worker"), key, workers->value_or(std::int64_t{0}), pool);
 }
 
-}  // namespace
-
-std::string replacement_for(const layout::Record& record, const toml::table& table, const layout::Item& unknown) {
-  constexpr std::int64_t kLargestPort = 65535;
-  const std::int64_t number = unknown.value->is_integer() ? unknown.value->as_integer()->get() : 0;
-  if (number <= 0 || number > kLargestPort) return "";
-
-  const bool is_zone = &record == &layout::kPlaceRecord && (table.contains("workers") || table.contains("managers"));
-  if (is_zone && text::is_listed(unknown.key, " gpu gpus gpu_workers gpu_nodes "))
-    return pool_with_gpus(table, unknown.key, static_cast<int>(number));
-  if (&record == &layout::kServiceRecord && unknown.key == "port" && !table.contains("ports"))
+std::string for_service(const toml::table& service, const layout::Item& unknown, int number) {
+  if (unknown.key == "port" && number > 0 && !service.contains("ports"))
     return fmt::format(
         "remove it if only other services use the port. To publish the port, replace it with:\nports = [\"{0}:{0}\"]",
         number);
+  const auto has = [&](std::string_view keys) {
+    return std::ranges::any_of(layout::items_of(service),
+                               [&](const layout::Item& each) { return text::is_listed(each.key, keys); });
+  };
+  if (unknown.key == "gpu" && unknown.value->value_or(false) && !has(" reserve reservations resources deploy "))
+    return fmt::format("to reserve {} for each task, replace it with:\nreserve = {{ generic = {{ gpu = {} }} }}",
+                       text::counted(std::max(number, 1), "GPU"), std::max(number, 1));
+  const std::string host = unknown.value->value_or(std::string());
+  if (text::is_listed(unknown.key, " node host ") && layout::is_host_name(host) &&
+      !has(" where constraints placement deploy "))
+    return fmt::format("to run it only on the node {0}, replace it with:\nwhere = \"node.hostname == {0}\"", host);
+  return "";
+}
+
+}  // namespace
+
+std::string replacement_for(const layout::Record& record, const toml::table& table, const layout::Item& unknown) {
+  const int number = unknown.value->is_integer() ? unknown.value->value_or(std::uint16_t{0}) : 0;
+  if (&record == &layout::kServiceRecord) return for_service(table, unknown, number);
+  const bool is_zone = &record == &layout::kPlaceRecord && (table.contains("workers") || table.contains("managers"));
+  if (is_zone && number > 0 && text::is_listed(unknown.key, " gpu gpus gpu_workers gpu_nodes "))
+    return pool_with_gpus(table, unknown.key, number);
   return "";
 }
 

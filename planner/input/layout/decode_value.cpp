@@ -195,6 +195,10 @@ bool read_text_map(const Reader& reader, const toml::node& node, TextMap& to) {
 }
 
 bool read_integer_map(const Reader& reader, const toml::node& node, IntegerMap& to) {
+  if (reader.field.extra.shorthand_text && node.is_string()) {
+    to.push_back({{node.as_string()->get(), range_of(node)}, {1, range_of(node)}});
+    return true;
+  }
   const toml::table* table = node.as_table();
   if (!table) return reader.wrong_type(node, "a table of whole numbers");
   bool good = true;

@@ -86,23 +86,26 @@ const Record kLossRecord{
 survive_together = [{ zone = 1, node = 1 }]  # needs more than three managers)",
     {}, &kLossCount};
 
+/// "zone" stands for { zone = 1 }.
+constexpr Extra kLosses{.min = 1, .max = 1e6, .shorthand_text = true};
+
 const Field kGoalsFields[] = {
     field<&GoalsSpec::survive>("survive", Shape::integer_map,
                                "The managers keep their quorum after the loss of any N nodes, racks, zones, regions "
                                "or other failure domains: { zone = 1 }. Each key is checked separately.",
-                               {.min = 1, .max = 1e6}),
+                               kLosses),
     field<&GoalsSpec::survive_together>("survive_together", Shape::records,
                                         "The managers keep their quorum if all of these fail at the same time.",
                                         {.record = &kLossRecord}),
     field<&GoalsSpec::application>(
         "application", Shape::integer_map,
         "Every component of the application works or recovers after such a loss: { zone = 1 }.",
-        {.min = 1, .max = 1e6}),
+        kLosses),
     field<&GoalsSpec::max_managers>("max_managers", Shape::integer, "Maximum number of managers.",
                                     {.min = 1, .max = 1e6}),
     field<&GoalsSpec::capacity>("capacity", Shape::integer_map,
                                 "All tasks fit on the remaining nodes after such a loss: { zone = 1 }.",
-                                {.min = 1, .max = 1e6}),
+                                kLosses),
     field<&GoalsSpec::commit_latency>("commit_latency", Shape::duration,
                                       "Longest acceptable time to commit a change, with any manager as the leader.",
                                       {.min = 0}),
@@ -113,13 +116,13 @@ const Field kGoalsFields[] = {
                                     {.unit = "percent", .min = 0, .max = 100}),
     field<&GoalsSpec::edges>("edges", Shape::integer_map,
                              "Every edge still has a home region after such a loss: { region = 1 }.",
-                             {.min = 1, .max = 1e6}),
+                             kLosses),
     field<&GoalsSpec::edge_rtt>("edge_rtt", Shape::duration,
                                 "Longest acceptable round trip between an edge and the home that serves it.",
                                 {.min = 0}),
 };
 const Record kGoalsRecord{
-    "goals", "What the layout must achieve. A missed goal is an error.",
+    "goals", "What the layout must achieve. A missed goal is an error. `\"zone\"` is short for `{ zone = 1 }`.",
     R"([goals]
 survive = { zone = 1 }
 application = { zone = 1 })",

@@ -196,7 +196,7 @@ const Record kPoolRecord{
     "A set of identical nodes: a number, this table, or an array of such tables. In an array, a host name or an "
     "address stands for one node, as in `workers = [\"alpha\", \"10.0.0.12\"]`.",
     R"([eu.west.d]
-workers = [{ count = 2 }, { count = 1, name = "gpu", labels = { gpu = "true" } }])",
+workers = [{ count = 2 }, { count = 1, name = "gpu", generic = { gpu = 1 }, labels = { gpu = "true" } }])",
     kPoolFields, nullptr, pool_from};
 const Record kMachineRecord{
     "node",

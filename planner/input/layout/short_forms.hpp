@@ -7,11 +7,10 @@
 
 #include "planner/base/toml_text/change_toml.hpp"
 #include "planner/base/toml_text/read_toml.hpp"
+#include "planner/input/layout/field.hpp"
 #include "planner/input/layout/spec.hpp"
 
 namespace planner::layout {
-
-struct Field;
 
 /// Nodes and zones that are written without a region are in this one.
 inline constexpr std::string_view kMainRegion = "main";

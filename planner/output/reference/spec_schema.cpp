@@ -82,7 +82,9 @@ Json shape_of(const layout::Field& field) {
     case layout::Shape::text_map: return map_of({{"type", plain}});
     case layout::Shape::text_map_or_texts:
       return any_of({map_of({{"type", plain}}), list_of({{"type", "string"}, {"pattern", "^[^=]+="}})});
-    case layout::Shape::integer_map: return map_of(number(field, "integer"));
+    case layout::Shape::integer_map:
+      return field.extra.shorthand_text ? any_of({map_of(number(field, "integer")), text(field)})
+                                        : map_of(number(field, "integer"));
     case layout::Shape::number_table: return map_of(map_of(number(field, "number")));
     case layout::Shape::record: return one(field);
     case layout::Shape::records: return list_of(one(field));

@@ -29,6 +29,8 @@ BROKEN = {
     "unknown key in a place": "[fra.a]\nwokers = 1\n",
     "unknown key in a pool": "[fra.a]\nworkers = { count = 1, cpu = 2 }\n",
     "node without a role": "[fra.a]\nnodes = [{ hostname = 'a' }]\n",
+    "node without a name": "[fra.a]\nnodes = [{ role = 'manager' }]\n",
+    "word for a count": "[fra.a]\nworkers = 'ten'\n",
     "bad place name": "[fra.'a b']\nworkers = 1\n",
     "image that is no text": "[services.web]\nimage = 3\n",  # without one it comes from a compose file
     "unknown key of Compose": "[services.web]\nimage = 'web:1'\nlogging = { drivr = 'local' }\n",
@@ -50,6 +52,10 @@ MISSPELT = {
 }
 # These look like the mistakes above, and are none.
 UNUSUAL = [
+    "name = 'shop'\nsurvive = 'zone'\navailability = 99.9\nmanagers = ['alpha', '10.0.0.2']\ncpus = 2\n",
+    "[cluster]\nmanagers = 3\nssh_user = 'me'\ndomain = 'shop.example'\n[dns]\nprovider = 'gdnsd'\n",
+    "[[nodes]]\nname = 'alpha'\nip = '10.0.0.1'\nrole = 'manager'\nregion = 'eu.west'\nzone = 'a'\n",
+    "[name.cpus]\nmanagers = 1\nmemory = '4g'\n[services.web]\nimage = 'web:1'\nregion = 'name'\n",
     "[service.web]\nmanagers = 1\n",
     GOOD + "[services.web]\nimage = 'web:1'\nrestart = 'always'\nenvironment = { A = 1 }\nmode = 'global'\n"
     "labels = ['a=b']\nlogging = { driver = 'local' }\nhealthcheck = { disable = true }\n",

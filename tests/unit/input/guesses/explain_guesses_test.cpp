@@ -36,6 +36,22 @@ TEST_CASE("the fix for workers with a GPU labels the same machines, however larg
     }
 }
 
+TEST_CASE("the fix for a service that needs a GPU reserves it") {
+  for (const auto& [value, count] : {std::pair("true", 1), std::pair("1", 1), std::pair("2", 2)}) {
+    const model::Cluster cluster =
+        valid_spec(pasted(kZone + "[services.infer]\nimage = 'infer:1'\n", std::string("gpu = ") + value + "\n"));
+    const auto& [kind, amount] = cluster.services.at(0).reserve.value().generic.at(0);
+    const bool is_reserved = *kind == "gpu" && *amount == count;
+    CHECK(is_reserved);
+  }
+}
+
+TEST_CASE("the fix for a service on one node allows only that node") {
+  const std::string before = kZone + "workers = ['db.internal', 'other']\n[services.db]\nimage = 'db:1'\n";
+  for (const std::string key : {"node", "host"})
+    CHECK(eligible_hosts(valid_spec(pasted(before, key + " = 'db.internal'\n"))) == "db.internal;");
+}
+
 TEST_CASE("the fix for a port publishes that port") {
   const model::Cluster cluster = valid_spec(pasted(kZone + "[services.web]\nimage = 'web:1'\n", "port = 8080\n"));
   const model::PortMapping& port = cluster.services.at(0).ports.at(0);
@@ -45,7 +61,7 @@ TEST_CASE("the fix for a port publishes that port") {
 
 TEST_CASE("any other guess gets the example of its table, which is valid beside a layout") {
   const std::vector<std::pair<std::string, std::string>> cases{
-      {"[goals]\nsurvive = 'zone'\n", "survive = { zone = 1 }"},
+      {"[goals]\nsurvive = ['zone']\n", "survive = { zone = 1 }"},
       {"survive = true\n", "survive = { zone = 1 }"},
       {"[database]\ntype = 'mariadb'\n", "engine = "},
       {"[ssh]\nuser = 'ubuntu'\n", "ssh_user = "},

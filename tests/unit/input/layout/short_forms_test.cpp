@@ -33,7 +33,7 @@ TEST_CASE("no two sections have the same loose key") {
 TEST_CASE("a key of one section may stand at the top level or in [cluster]") {
   for (const std::string header : {"", "[cluster]\n"}) {
     const model::Cluster cluster =
-        valid_spec(header + "name = 'shop'\nsurvive = { zone = 1 }\navailability = 99.9\nshared = '/mnt'\n" +
+        valid_spec(header + "name = 'shop'\nsurvive = 'zone'\navailability = 99.9\nshared = '/mnt'\n" +
                    "domain = 'app.shop.example'\n" + kZone + "[dns]\nprovider = 'route53'\n");
     CHECK(cluster.name == "shop");
     CHECK(cluster.goals.survive.at(0).losses.at(0) == std::pair<std::string, int>("zone", 1));
