@@ -121,7 +121,7 @@ layout::Reading read_spec_with_advice(std::string_view text, std::string_view fi
   if (reading.cluster || std::ranges::count(reading.findings, "too-large", &text::Finding::rule) > 0) return reading;
   toml_text::TomlReading written = toml_text::read_toml(text, file);
   layout::expand_settings(written, file);
-  layout::expand_nodes(written, file);
+  layout::expand_nodes(written.table, written.findings, file);
   Examples(reading.findings).add_to_table(layout::kSpecRecord, written.table);
   return reading;
 }

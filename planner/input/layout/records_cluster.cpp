@@ -242,7 +242,9 @@ const Field kNamedStackFields[] = {
                                      {.fallback = "false"}),
 };
 const Record kNamedStackRecord{
-    "stacks", "One of several stacks, under its name in Docker.",
+    "stacks",
+    "One of several stacks, under its name in Docker. Without `files`, it also takes the tables `networks`, "
+    "`volumes`, `secrets` and `configs` of Compose.",
     R"([stacks.shop]
 compose = "compose.yaml"
 
@@ -584,8 +586,9 @@ availability = { mtbf = "2y", mttr = "4h" })",
     kFailureFields, nullptr, nullptr, true};
 const Record kSpecRecord{
     "spec",
-    "The sections of a spec. Any other top-level table is a zone, region or group. The keys of [cluster], [goals], "
-    "[stack] and [network], and `domain` of [dns], may also stand before the first table, or in [cluster].",
+    "The sections of a spec. `[networks]`, `[volumes]`, `[secrets]` and `[configs]` mean the same as in a Compose "
+    "file. Any other top-level table is a zone, region or group. The keys of `[cluster]`, `[goals]`, `[stack]` and "
+    "`[network]`, and `domain` of `[dns]`, may also stand before the first table, or in `[cluster]`.",
     R"(extends = "base.toml"
 
 [domains]

@@ -57,37 +57,38 @@ TomlPath zone_named_by(const toml::table& machine, bool has_other_places) {
 
 class KeyMover {
  public:
-  KeyMover(toml_text::TomlReading& spec, std::string_view file) : spec_(spec), file_(file) {}
+  KeyMover(toml::table& spec, std::vector<text::Finding>& findings, std::string_view file)
+      : spec_(spec), findings_(findings), file_(file) {}
 
   void move_settings() {
-    for (const std::string& key : keys_in(spec_.table)) move_to_section(spec_.table, {key});
-    toml::table* cluster = spec_.table.get_as<toml::table>("cluster");
+    for (const std::string& key : keys_in(spec_)) move_to_section(spec_, {key});
+    toml::table* cluster = spec_.get_as<toml::table>("cluster");
     for (const std::string& key : cluster == nullptr ? std::vector<std::string>() : keys_in(*cluster)) {
       if (is_loose_key_of_zone(key) && !holds_role(*cluster->get(key)))
-        move_key(*cluster, {"cluster", key}, spec_.table, {key});
+        move_key(*cluster, {"cluster", key}, spec_, {key});
       else
         move_to_section(*cluster, {"cluster", key});
     }
-    respell(kSpecRecord, spec_.table, {});
+    respell(kSpecRecord, spec_, {});
   }
 
   /// Beside a layout, a number at the top level may be meant as a total, so it stays an error there.
   void move_nodes() {
     const std::vector<std::string_view> sections = section_names();
-    const bool has_other_places = std::ranges::any_of(items_of(spec_.table), [&](const Item& each) {
+    const bool has_other_places = std::ranges::any_of(items_of(spec_), [&](const Item& each) {
       return holds_role(*each.value) && each.key != kMainRegion && std::ranges::count(sections, each.key) == 0;
     });
     move_machines(has_other_places);
     if (has_other_places) return;
 
-    std::vector<std::string> keys = keys_in(spec_.table);
-    std::erase_if(
-        keys, [&](const std::string& key) { return !is_loose_key_of_zone(key) || holds_role(*spec_.table.get(key)); });
+    std::vector<std::string> keys = keys_in(spec_);
+    std::erase_if(keys,
+                  [&](const std::string& key) { return !is_loose_key_of_zone(key) || holds_role(*spec_.get(key)); });
     if (std::ranges::none_of(keys, is_role_key)) return;
     const TomlPath zone{std::string(kMainRegion), std::string(kOnlyZone)};
     for (const std::string& key : keys)
-      if (toml::table* table = table_at(zone, spec_.table.find(key)->first.source()))
-        move_key(spec_.table, {key}, *table, joined_path(zone, key));
+      if (toml::table* table = table_at(zone, spec_.find(key)->first.source()))
+        move_key(spec_, {key}, *table, joined_path(zone, key));
   }
 
   const std::vector<MovedKey>& moves() const { return moves_; }
@@ -95,7 +96,7 @@ class KeyMover {
  private:
   /// Makes the tables that are missing, at the position `where`. Returns null if the path has another kind of value.
   toml::table* table_at(const TomlPath& path, const toml::source_region& where) {
-    toml::table* table = &spec_.table;
+    toml::table* table = &spec_;
     for (const std::string& key : path) {
       table->insert(toml::key(key, where), toml::table());
       table = table->get_as<toml::table>(key);
@@ -108,12 +109,12 @@ class KeyMover {
   void move_key(toml::table& from, const TomlPath& from_path, toml::table& to, const TomlPath& to_path) {
     const auto entry = from.find(from_path.back());
     if (to.contains(to_path.back()))
-      spec_.findings.push_back({.rule = "conflicting-keys",
-                                .message = fmt::format("{} and {} are two keys for one setting",
-                                                       fmt::join(from_path, "."), fmt::join(to_path, ".")),
-                                .file = std::string(file_),
-                                .where = range_of(entry->second),
-                                .help = "keep one of them"});
+      findings_.push_back({.rule = "conflicting-keys",
+                           .message = fmt::format("{} and {} are two keys for one setting", fmt::join(from_path, "."),
+                                                  fmt::join(to_path, ".")),
+                           .file = std::string(file_),
+                           .where = range_of(entry->second),
+                           .help = "keep one of them"});
     entry->second.visit(
         [&](auto& value) { to.insert(toml::key(to_path.back(), entry->first.source()), std::move(value)); });
     from.erase(entry);
@@ -163,7 +164,7 @@ class KeyMover {
 
   /// A machine that names no zone stays in the list.
   void move_machines(bool has_other_places) {
-    toml::array* machines = spec_.table.get_as<toml::array>("nodes");
+    toml::array* machines = spec_.get_as<toml::array>("nodes");
     if (machines == nullptr) return;
     toml::array left;
     for (toml::node& each : *machines) {
@@ -171,7 +172,7 @@ class KeyMover {
       each.visit([&](auto& value) { (list == nullptr ? left : *list).push_back(std::move(value)); });
     }
     if (left.empty())
-      spec_.table.erase("nodes");
+      spec_.erase("nodes");
     else
       *machines = std::move(left);
   }
@@ -189,7 +190,8 @@ class KeyMover {
     return zone->get_as<toml::array>("nodes");
   }
 
-  toml_text::TomlReading& spec_;
+  toml::table& spec_;
+  std::vector<text::Finding>& findings_;
   std::string_view file_;
   std::vector<MovedKey> moves_;
 };
@@ -216,9 +218,13 @@ bool is_loose_key_of_zone(std::string_view key) {
   return is_machine_key(key) || (is_role_key(key) && key != "services" && key != "racks");
 }
 
-void expand_settings(toml_text::TomlReading& spec, std::string_view file) { KeyMover(spec, file).move_settings(); }
+void expand_settings(toml_text::TomlReading& spec, std::string_view file) {
+  KeyMover(spec.table, spec.findings, file).move_settings();
+}
 
-void expand_nodes(toml_text::TomlReading& spec, std::string_view file) { KeyMover(spec, file).move_nodes(); }
+void expand_nodes(toml::table& spec, std::vector<text::Finding>& findings, std::string_view file) {
+  KeyMover(spec, findings, file).move_nodes();
+}
 
 void gather_loose_zones(std::vector<PlaceSpec>& places) {
   const std::vector<std::string_view> sections = section_names();
@@ -241,7 +247,7 @@ void gather_loose_zones(std::vector<PlaceSpec>& places) {
 
 WrittenPaths::WrittenPaths(std::string_view spec) {
   toml_text::TomlReading reading = toml_text::read_toml(spec, "");
-  KeyMover mover(reading, "");
+  KeyMover mover(reading.table, reading.findings, "");
   mover.move_settings();
   mover.move_nodes();
   moves_ = mover.moves();

@@ -31,7 +31,7 @@ bool is_loose_key_of_zone(std::string_view key);
 void expand_settings(toml_text::TomlReading& spec, std::string_view file);
 
 /// Moves the nodes at the top level of the merged spec to their zones.
-void expand_nodes(toml_text::TomlReading& spec, std::string_view file);
+void expand_nodes(toml::table& spec, std::vector<text::Finding>& findings, std::string_view file);
 
 /// Moves the zones that are written before the first region into kMainRegion.
 void gather_loose_zones(std::vector<PlaceSpec>& places);

@@ -99,13 +99,12 @@ struct LinkSpec {
 struct ServiceSpec {
   std::string key;
   text::SourceRange where;
-  model::Service service;
-  Texts on;
+  Texts on, arch;
   Integer per_zone;
   Flag global, strict_zone, edge, optional;
   std::optional<TextList> spread, uses, regions, zones;
   Text data;
-  std::optional<model::ComposeKeys> compose;
+  model::ComposeKeys compose;
 };
 
 struct StackSpec {
@@ -124,6 +123,7 @@ struct NamedStackSpec {
   std::optional<TextList> env_file;
   Flag optional;
   std::deque<ServiceSpec> services;
+  yaml::YamlValue objects;  // as in model::StackSource
 };
 
 struct NetworkSpec {
@@ -215,6 +215,7 @@ struct Spec {
   std::optional<AvailabilitySpec> availability;
   std::deque<LinkSpec> links;  // these two are many and large: a vector would move them as it grows
   std::deque<ServiceSpec> services;
+  yaml::YamlValue objects;  // as in model::StackSource
   std::optional<StackSpec> stack;
   std::deque<NamedStackSpec> stacks;
   std::optional<NetworkSpec> network;
