@@ -162,12 +162,12 @@ const Field kPlaceFields[] = {
                            {.unit = "bytes", .min = 576, .max = 65535}),
     field<&PlaceSpec::subnet>("subnet", Shape::text, "IP network that holds the `address` of each of its nodes.",
                               {.grammar = &kCidr}),
-    field<&PlaceSpec::machines, &PoolSpec::cpus>(
+    field<&PlaceSpec::cpus>(
         "cpus", Shape::number, "Processors of each node in this location, unless its pool says otherwise.", kCpus.extra),
-    field<&PlaceSpec::machines, &PoolSpec::memory>("memory", Shape::size, "The same for memory.", kMemory.extra),
-    field<&PlaceSpec::machines, &PoolSpec::arch>("arch", Shape::text, "The same for the architecture.", kArch.extra),
-    field<&PlaceSpec::machines, &PoolSpec::instance_type>("instance_type", Shape::text,
-                                                          "The same for the kind of machine.", kInstanceType.extra),
+    field<&PlaceSpec::memory>("memory", Shape::size, "The same for memory.", kMemory.extra),
+    field<&PlaceSpec::arch>("arch", Shape::text, "The same for the architecture.", kArch.extra),
+    field<&PlaceSpec::instance_type>("instance_type", Shape::text, "The same for the kind of machine.",
+                                     kInstanceType.extra),
     field<&PlaceSpec::managers>("managers", Shape::record_or_records, "Managers: the members of the Raft group.",
                                 kPools),
     field<&PlaceSpec::loadbalancer>("loadbalancer", Shape::record_or_records, "Load balancers.",

@@ -62,7 +62,7 @@ struct Resolver {
 struct Inherited {
   TextMap labels;  // the innermost place wins
   std::string engine;
-  PoolSpec machines;  // as in PlaceSpec
+  PoolSpec machines;  // only the keys of is_machine_key
   bool edge = false;
 };
 

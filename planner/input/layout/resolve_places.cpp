@@ -51,10 +51,10 @@ bool is_edge(const PlaceSpec& spec) { return spec.kind && spec.kind->value == "e
 Inherited hand_down(const PlaceSpec& spec, Inherited inherited) {
   inherited.labels.insert(inherited.labels.end(), spec.labels.begin(), spec.labels.end());
   if (spec.engine) inherited.engine = spec.engine->value;
-  if (spec.machines.cpus) inherited.machines.cpus = spec.machines.cpus;
-  if (spec.machines.memory) inherited.machines.memory = spec.machines.memory;
-  if (spec.machines.arch) inherited.machines.arch = spec.machines.arch;
-  if (spec.machines.instance_type) inherited.machines.instance_type = spec.machines.instance_type;
+  if (spec.cpus) inherited.machines.cpus = spec.cpus;
+  if (spec.memory) inherited.machines.memory = spec.memory;
+  if (spec.arch) inherited.machines.arch = spec.arch;
+  if (spec.instance_type) inherited.machines.instance_type = spec.instance_type;
   inherited.edge = inherited.edge || is_edge(spec);
   return inherited;
 }

@@ -78,7 +78,9 @@ struct PlaceSpec {
   Integer mtu;
   Texts home, domains;
   TextMap labels;
-  PoolSpec machines;  // only the keys of layout::is_machine_key
+  Number cpus;
+  Integer memory;  // bytes
+  Text arch, instance_type;
   std::vector<PoolSpec> managers, loadbalancer, loadbalancers, workers, services, nodes;
   bool holds_roles = false;  // has a role key, even if 0 or empty
   std::vector<PlaceSpec> racks;

@@ -2,6 +2,7 @@
 
 #include <doctest/doctest.h>
 
+#include "planner/commands/pipeline/assess.hpp"
 #include "tests/support/spec_meaning.hpp"
 
 namespace planner::test::explain_guesses_test {
@@ -88,6 +89,14 @@ TEST_CASE("an example is printed once, and not beside a fix that says what to wr
 
 TEST_CASE("a layout that is refused causes no error in the goals") {
   CHECK(fix_for("survive = { zone = 1 }\n[fra]\nzones = 3\n").find("[eu.west.a]") != std::string::npos);
+}
+
+TEST_CASE("a mistake in the layout hides none in a service") {
+  const std::string spec = kZone + "wokers = 1\n[services.web]\nimage = 'web:1'\nhealthcheck = { path = '/up' }\n";
+  const pipeline::Opened opened = pipeline::open_layout(spec, "cluster.toml", {});
+  std::vector<int> lines;
+  for (const text::Finding& error : opened.errors) lines.push_back(error.where.line);
+  CHECK(lines == std::vector<int>{3, 6});
 }
 
 TEST_CASE("a goal for racks in a layout without them shows how to write them") {
