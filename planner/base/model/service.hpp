@@ -179,7 +179,6 @@ struct Service {
   bool per_place = false;  // others answer for it: the tasks of a lost place need not be replaced
 
   bool is_global() const { return mode->starts_with("global"); }
-  bool has_compose_keys() const { return compose_keys != nullptr; }
   bool is_job() const { return mode->ends_with("-job"); }
   /// The number of replicas that the analysis uses: 1 if it is not known.
   int count() const;
