@@ -13,6 +13,7 @@
 #include "planner/base/text/text_edit.hpp"
 #include "planner/base/toml_text/entries.hpp"
 #include "planner/base/toml_text/print_toml.hpp"
+#include "planner/input/layout/place_names.hpp"
 #include "planner/input/layout/short_forms.hpp"
 
 namespace planner::layout {
@@ -157,11 +158,17 @@ class ManagerEditor {
     if (items.empty() && (is_number(find(managers)) || !below(managers).empty())) return {managers};
     return items;
   }
+  /// Returns true if the pool is a host name or an address, which stands for one machine.
+  bool is_one_machine(const KeyPath& pool) const {
+    const Entry* entry = find(pool);
+    return entry != nullptr && (value_of(*entry).front() == '"' || value_of(*entry).front() == '\'');
+  }
   const Entry* count_entry(const KeyPath& pool) const {
     return is_number(find(pool)) ? find(pool) : find(path_with(pool, "count"));
   }
   /// Returns -1 if the count is not written in decimal digits.
   int count_of(const KeyPath& pool) const {
+    if (is_one_machine(pool)) return 1;
     const Entry* entry = count_entry(pool);
     if (entry == nullptr) return -1;
     const std::string_view digits = value_of(*entry);
@@ -173,6 +180,7 @@ class ManagerEditor {
 
   /// Lowers the count of a pool, and removes as many items from the end of its lists of addresses.
   void shrink(const KeyPath& pool, int fewer) {
+    if (is_one_machine(pool)) return drop_item(*find(pool));
     counted_[pool] -= fewer;
     for (const char* key : {"address", "public"}) {
       const Entry* list = find(path_with(pool, key));
@@ -220,6 +228,7 @@ class ManagerEditor {
   /// Raises the count of the last pool, unless that pool has settings for particular machines.
   bool grow(const std::vector<KeyPath>& pools, const NewManagers& added) {
     if (pools.empty() || !added.domains.empty() || count_of(pools.back()) < 0) return false;
+    if (is_one_machine(pools.back())) return false;
     for (const char* key : {"address", "public", "domains", "hostname", "labels"})
       if (has(path_with(pools.back(), key))) return false;
     counted_[pools.back()] += static_cast<int>(added.names.size());
@@ -240,6 +249,9 @@ class ManagerEditor {
   /// Returns the table that describes one machine of a pool as a pool of its own, with an explicit name.
   std::vector<std::string> table_of(const KeyPath& pool, int number, const std::string& name) const {
     std::vector<std::string> keys{"count = 1", fmt::format("hostname = \"{}\"", name)};
+    if (const std::string_view machine = is_one_machine(pool) ? value_of(*find(pool)) : "''";
+        is_address(machine.substr(1, machine.size() - 2)))
+      keys.push_back(fmt::format("address = [{}]", machine));
     for (const Entry* entry : below(pool)) {
       const std::string& key = entry->path[pool.size()];
       if (entry->form == Entry::Form::item || entry->form == Entry::Form::header || key == "count" ||

@@ -117,10 +117,24 @@ class ServiceKeys {
       set_in_stack(file, std::move(below_deploy), std::move(value));
   }
 
+  /// Returns true if the constraint comes from `regions` or `zones`, and not from the list of constraints in the spec.
+  bool is_of_places(const model::Text& constraint) const {
+    const model::ComposeKeys* keys = service_.compose_keys.get();
+    if (keys == nullptr || (!keys->written.contains("regions") && !keys->written.contains("zones"))) return false;
+    const yaml::YamlValue* list = &keys->tree;
+    for (const std::string_view key : {"deploy", "placement", "constraints"})
+      list = list == nullptr ? nullptr : list->get(key);
+    return constraint.where.file <= 0 &&
+           (list == nullptr || std::ranges::count(list->items, constraint.where, &yaml::YamlValue::where) == 0);
+  }
+
   void change_constraints_in_spec(const std::vector<model::Text>& dropped, const std::vector<std::string>& added) {
+    if (std::ranges::any_of(dropped, [&](const model::Text& each) { return is_of_places(each); }))
+      draft_.obstacle = fmt::format("`regions` or `zones` keeps {} to its locations", origin_.key);
     std::vector<std::string> list;
     for (const model::Text& each : service_.constraints)
-      if (each.where.file <= 0 && std::ranges::count(dropped, each.where, &model::Text::where) == 0)
+      if (each.where.file <= 0 && !is_of_places(each) &&
+          std::ranges::count(dropped, each.where, &model::Text::where) == 0)
         list.push_back(*each);
     list.insert(list.end(), added.begin(), added.end());
     // A pin of swarmplan leaves no trace, unless the list must replace that of a base.

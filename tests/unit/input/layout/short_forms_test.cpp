@@ -150,5 +150,16 @@ TEST_CASE("managers can be added and promoted in every short form") {
   CHECK(nodes_in(valid_spec(layout::edit_managers(listed, {.promote = {"w"}}).text)) == "w manager eu.west.a;");
 }
 
+TEST_CASE("a manager that is removed from a list leaves the names and addresses of the others") {
+  const std::string spec = "managers = ['10.0.0.1', '10.0.0.2', 'm']\n";
+  const auto without = [&](std::size_t index) {
+    layout::PlaceManagers place{"main.a", {{"main-a-manager-1"}, {"main-a-manager-2"}, {"m"}}, {}};
+    place.today[index].stays = false;
+    return nodes_in(valid_spec(layout::edit_managers(spec, {.places = {place}}).text));
+  };
+  CHECK(without(0) == "main-a-manager-2 manager main.a 10.0.0.2;m manager main.a;");
+  CHECK(without(2) == "main-a-manager-1 manager main.a 10.0.0.1;main-a-manager-2 manager main.a 10.0.0.2;");
+}
+
 }  // namespace
 }  // namespace planner::test::short_forms_test
