@@ -8,6 +8,7 @@
 #include "planner/input/layout/edit_heartbeat.hpp"
 #include "planner/input/layout/edit_managers.hpp"
 #include "planner/input/layout/read_cluster.hpp"
+#include "tests/support/outcome.hpp"
 #include "tests/support/spec_meaning.hpp"
 
 namespace planner::test::short_forms_test {
@@ -135,6 +136,20 @@ TEST_CASE("an edit changes a key where it is written") {
   const toml_text::KeyChange append{toml_text::KeyChange::Kind::append, {"stack", "compose"}, {"'b.yml'"}};
   CHECK(layout::with_spec_changes("[cluster]\ncompose = ['a.yml']\n", {append}) ==
         "[cluster]\ncompose = ['a.yml', 'b.yml']\n");
+}
+
+TEST_CASE("a fix that pins a service keeps its own constraints, and does not copy those of its regions") {
+  const cli::test::TemporaryFolder folder;
+  const std::string spec =
+      folder.write("shop.toml",
+                   "managers = 3\n[services.db]\nimage = 'mysql:8.4'\nvolumes = ['data:/var/lib/mysql']\n"
+                   "region = 'main'\nwhere = 'node.role == manager'\n");
+  cli::test::run({"report", spec, "--fix"});
+  const std::string fixed = read_file(spec);
+  INFO(fixed);
+  CHECK(fixed.find("node.role == manager") != std::string::npos);
+  CHECK(fixed.find("node.labels.region") == std::string::npos);
+  CHECK(eligible_hosts(valid_spec(fixed)) == "main-a-manager-1;");
 }
 
 TEST_CASE("managers can be added and promoted in every short form") {
