@@ -169,7 +169,8 @@ void add_compose_keys(Json& service) {
   const auto add = [&](std::string_view name, const docker::KeyBranch& branch) {
     Json form = compose_form(branch);
     Json& known = keys[std::string(name)];
-    known = known.is_null() || known["type"] == form["type"] ? std::move(form) : Json{{"anyOf", Json::array({known, form})}};
+    const bool is_replaced = known.is_null() || known.value("type", Json()) == form.value("type", Json());
+    known = is_replaced ? std::move(form) : Json{{"anyOf", Json::array({known, form})}};
     known["description"] = fmt::format("As {} in a Compose file.", branch.key->path);
   };
   for (const docker::KeyBranch* key : layout::direct_compose_keys()) add(key->name, *key);
