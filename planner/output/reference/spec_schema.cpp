@@ -189,20 +189,25 @@ void add_object_sections(Json& table) {
 
 /// A place may have the name of this key.
 void allow_place(Json& field) {
-  const Json place{{"type", "object"}, {"allOf", Json::array({Json{{"$ref", "#/definitions/place"}}})}};
-  field = Json{{"description", field["description"]}, {"anyOf", Json::array({field, place})}};
+  const Json description = field.value("description", Json());
+  field = any_of({field, Json{{"$ref", "#/definitions/place-table"}}});
+  if (!description.is_null()) field["description"] = description;
 }
 
 /// Adds the keys that may stand at the top level or in [cluster].
 void add_loose_keys(Json& root, Json& definitions) {
   Json loose = Json::object();
-  for (const layout::LooseKey& key : layout::loose_keys()) loose[std::string(key.field->name)] = property(*key.field);
+  const auto add = [&](std::string_view table, std::string_view key) {
+    loose[std::string(key)] = {{"$ref", fmt::format("#/definitions/{}/properties/{}", table, key)}};
+  };
+  for (const layout::LooseKey& key : layout::loose_keys()) add(key.section, key.field->name);
   for (const layout::Field& field : layout::kPlaceRecord.fields)
-    if (layout::is_loose_key_of_zone(field.name)) loose[std::string(field.name)] = property(field);
+    if (layout::is_loose_key_of_zone(field.name)) add("place", field.name);
   Json machine = definitions["node"];
   machine["properties"]["region"] = {{"type", "string"}, {"description", "Region of the node."}};
   machine["properties"]["zone"] = {{"type", "string"}, {"description", "Zone of the node."}};
-  loose["nodes"]["items"] = std::move(machine);
+  definitions["machines"] = list_of(std::move(machine));
+  loose["nodes"] = {{"$ref", "#/definitions/machines"}};
 
   Json& cluster = definitions["cluster"];
   for (const auto& [key, form] : loose.items()) {
@@ -230,6 +235,7 @@ void open_places(Json& definitions) {
     if (layout::is_machine_key(field.name)) allow_place(place["properties"][std::string(field.name)]);
   place["propertyNames"] = name;
   place["additionalProperties"] = Json{{"$ref", "#/definitions/place"}};
+  definitions["place-table"] = {{"type", "object"}, {"allOf", Json::array({reference(layout::kPlaceRecord)})}};
 }
 
 }  // namespace
