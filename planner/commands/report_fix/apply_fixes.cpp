@@ -9,6 +9,7 @@
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/layout/short_forms.hpp"
 #include "planner/output/report/steps/replacement_steps.hpp"
 
 namespace planner::report_fix {
@@ -79,7 +80,7 @@ std::string Batch::apply_to(Project& project, const WhyNotWritable& why_not_writ
     std::vector<toml_text::KeyChange> changes;
     std::ranges::transform(draft_.spec, std::back_inserter(changes), &file_edits::SpecKey::change);
     const std::string old = project.layout_text;
-    if (std::string why = replace(0, old, toml_text::with_changes(old, changes)); !why.empty()) return why;
+    if (std::string why = replace(0, old, layout::with_spec_changes(old, changes)); !why.empty()) return why;
   }
   for (const advice::RecipeUse& recipe : change_.recipes) add_recipe_files(recipe, project);
 

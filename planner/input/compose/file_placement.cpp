@@ -33,6 +33,7 @@ model::Service with_own_keys(model::Service service, const model::Service& spec)
   service.on = spec.on;
   service.on_written = spec.on_written;
   service.arch = spec.arch;
+  service.constraints.insert(service.constraints.end(), spec.constraints.begin(), spec.constraints.end());
   service.edge = spec.edge;
   service.per_zone = spec.per_zone;
   service.strict_zone = spec.strict_zone;

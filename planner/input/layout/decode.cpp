@@ -47,15 +47,17 @@ void report_unknown_service_key(Decoder& decoder, const Item& item, const Path& 
   report_unknown_key(decoder, item, path.text(), known);
 }
 
-bool has_shorthand(const Field& field, const toml::node& node) {
+/// A string stands for a machine only in an array, because `workers = "ten"` names none.
+bool has_shorthand(const Field& field, const toml::node& node, const Path& path) {
+  if (node.is_string()) return field.extra.shorthand_text && path.index >= 0 && !node.as_string()->get().empty();
   return (field.extra.shorthand_integer && node.is_number()) ||
          (field.extra.shorthand_texts && node.is_array());
 }
 
-/// A record given as one integer or array, such as `workers = 10`. The integer has the limits of the first field.
+/// A record given as one integer, string or array, such as `workers = 10`. The integer has the limits of the first field.
 void decode_shorthand(Decoder& decoder, const Field& field, const Item& item, void* object, const Path& path) {
   Field scalar = field.extra.record->fields.front();
-  scalar.shape = item.value->is_array() ? Shape::texts : Shape::integer;
+  scalar.shape = item.value->is_string() ? Shape::text : item.value->is_array() ? Shape::texts : Shape::integer;
   Decoded decoded;
   if (!decode_value(decoder, scalar, item, path, decoded)) return;
   void* opened = field.open(object, item.key, item.where);
@@ -86,7 +88,7 @@ std::string form_to_write(const Field& field, const toml::node& value) {
 
 void decode_one(Decoder& decoder, const Field& field, const Item& item, void* object, const Path& path) {
   decoder.count_record(item.where);
-  if (has_shorthand(field, *item.value)) return decode_shorthand(decoder, field, item, object, path);
+  if (has_shorthand(field, *item.value, path)) return decode_shorthand(decoder, field, item, object, path);
   const toml::table* table = item.value->as_table();
   if (!table) {
     decoder.error("wrong-type", range_of(*item.value),

@@ -68,8 +68,10 @@ struct Extra {
   const Grammar* grammar = nullptr;  // of the string, or of each string in a list
   const Record* record = nullptr;
   bool shorthand_integer = false;  // a record may be given as one integer …
+  bool shorthand_text = false;     // … or, in an array, as one string; a table of integers as one of its keys
   bool shorthand_texts = false;    // … or as an array of strings
   bool required = false;
+  std::string_view also = {};  // another spelling of the key
 };
 
 struct Field {

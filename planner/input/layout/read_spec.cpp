@@ -15,6 +15,7 @@
 #include "planner/input/layout/decode_places.hpp"
 #include "planner/input/layout/extend_spec.hpp"
 #include "planner/input/layout/records.hpp"
+#include "planner/input/layout/short_forms.hpp"
 
 namespace planner::layout {
 namespace {
@@ -119,6 +120,8 @@ void decode_spec(Decoder& decoder, const toml::table& table, Spec& spec) {
       decode_top(decoder, item, spec);
   }
   check_case(decoder, spec.places, {});
+  // After an empty [us.west], a bare [az-1] is meant to be in that region.
+  if (std::ranges::count(decoder.findings, "invalid-place", &text::Finding::rule) == 0) gather_loose_zones(spec.places);
 }
 
 /// Holds the settings of Compose while the rest of a spec is merged with its bases and decoded.
@@ -156,6 +159,7 @@ void decode_files(Decoder& decoder, std::vector<toml::table>& files, Spec& spec)
     if (&file != &whole) merge_tables(whole, file);
   }
   if (files.size() > 1) check_sizes(decoder, whole);
+  expand_nodes(whole, decoder.findings, decoder.file);
   decode_spec(decoder, whole, spec);
   settings.give_to(spec);
 }
@@ -165,6 +169,7 @@ void decode_files(Decoder& decoder, std::vector<toml::table>& files, Spec& spec)
 SpecReading read_spec(std::string_view text, std::string_view file, const model::FileLookup& read) {
   SpecReading reading;
   toml_text::TomlReading toml = toml_text::read_toml(text, file);
+  expand_settings(toml, file);
   Bases bases = read_bases(toml, file, read);
   bases.tables.push_back(std::move(toml.table));
   reading.complete = toml.complete;

@@ -87,23 +87,26 @@ const Record kLossRecord{
 survive_together = [{ zone = 1, node = 1 }]  # needs more than three managers)",
     {}, &kLossCount};
 
+/// "zone" stands for { zone = 1 }.
+constexpr Extra kLosses{.min = 1, .max = 1e6, .shorthand_text = true};
+
 const Field kGoalsFields[] = {
     field<&GoalsSpec::survive>("survive", Shape::integer_map,
                                "The managers keep their quorum after the loss of any N nodes, racks, zones, regions "
                                "or other failure domains: { zone = 1 }. Each key is checked separately.",
-                               {.min = 1, .max = 1e6}),
+                               kLosses),
     field<&GoalsSpec::survive_together>("survive_together", Shape::records,
                                         "The managers keep their quorum if all of these fail at the same time.",
                                         {.record = &kLossRecord}),
     field<&GoalsSpec::application>(
         "application", Shape::integer_map,
         "Every component of the application works or recovers after such a loss: { zone = 1 }.",
-        {.min = 1, .max = 1e6}),
+        kLosses),
     field<&GoalsSpec::max_managers>("max_managers", Shape::integer, "Maximum number of managers.",
                                     {.min = 1, .max = 1e6}),
     field<&GoalsSpec::capacity>("capacity", Shape::integer_map,
                                 "All tasks fit on the remaining nodes after such a loss: { zone = 1 }.",
-                                {.min = 1, .max = 1e6}),
+                                kLosses),
     field<&GoalsSpec::commit_latency>("commit_latency", Shape::duration,
                                       "Longest acceptable time to commit a change, with any manager as the leader.",
                                       {.min = 0}),
@@ -114,13 +117,13 @@ const Field kGoalsFields[] = {
                                     {.unit = "percent", .min = 0, .max = 100}),
     field<&GoalsSpec::edges>("edges", Shape::integer_map,
                              "Every edge still has a home region after such a loss: { region = 1 }.",
-                             {.min = 1, .max = 1e6}),
+                             kLosses),
     field<&GoalsSpec::edge_rtt>("edge_rtt", Shape::duration,
                                 "Longest acceptable round trip between an edge and the home that serves it.",
                                 {.min = 0}),
 };
 const Record kGoalsRecord{
-    "goals", "What the layout must achieve. A missed goal is an error.",
+    "goals", "What the layout must achieve. A missed goal is an error. `\"zone\"` is short for `{ zone = 1 }`.",
     R"([goals]
 survive = { zone = 1 }
 application = { zone = 1 })",
@@ -306,7 +309,8 @@ const Record kNetworkRecord{
     "network", "Options of `docker swarm init`, tunnels, firewall and load balancers.",
     R"([network]
 address_pool = "10.77.0.0/16"
-mtu = 1450)",
+mtu = 1450
+ssh_user = "deploy")",
     kNetworkFields};
 
 const Field kCheckFields[] = {
@@ -343,9 +347,12 @@ overrides = { FR = { first = ["eu.west"] } })",
     kDnsOverrideFields, nullptr, override_from};
 
 const Field kDnsFields[] = {
-    field<&DnsSpec::zone>("zone", Shape::text, "DNS zone that holds the records.", {.grammar = &kZoneName}),
+    field<&DnsSpec::domain>("domain", Shape::text, "A name that clients resolve, in addition to `records`.",
+                            {.grammar = &kZoneName}),
+    field<&DnsSpec::zone>("zone", Shape::text, "DNS zone that holds the records.",
+                          {.fallback = "`domain`", .grammar = &kZoneName}),
     field<&DnsSpec::records>("records", Shape::text_or_texts, "Names that clients resolve.",
-                             {.fallback = "www", .grammar = &kDnsName}),
+                             {.fallback = "www, unless there is a `domain`", .grammar = &kDnsName}),
     field<&DnsSpec::domains>("domains", Shape::text_map,
                              "Domains of your users, each with the region that runs its requests, or \"nearest\": "
                              "{ \"shop.example\" = \"nearest\" }. Only with edges."),
@@ -364,7 +371,8 @@ const Field kDnsFields[] = {
     field<&DnsSpec::ttl>("ttl", Shape::integer, "How long a client may cache an answer.",
                          {.fallback = "60", .unit = "seconds", .min = 0, .max = 2147483647}),
     field<&DnsSpec::providers>("providers", Shape::text_or_texts,
-                               "DNS servers and providers to write configuration for.", {.fallback = "all"}),
+                               "DNS servers and providers to write configuration for.",
+                               {.fallback = "all", .also = "provider"}),
     field<&DnsSpec::servers>("servers", Shape::text_or_texts,
                              "Your own DNS servers for the zone, each by public address or name.",
                              {.fallback = "a load balancer in each of up to three regions", .grammar = &kServerName}),
@@ -392,7 +400,7 @@ const Field kStorageFields[] = {
                                 {.fallback = "a variable at deploy time"}),
     field<&StorageSpec::regions>("regions", Shape::text_or_texts,
                                  "Provider regions that hold the data; the first one takes the writes.",
-                                 {.fallback = "one"}),
+                                 {.fallback = "one", .also = "region"}),
     field<&StorageSpec::endpoint>("endpoint", Shape::text,
                                   "Address. Required for r2 and s3-compatible. `{bucket}` in its host name stands "
                                   "for the bucket, as in `https://{bucket}.example`.",
@@ -414,7 +422,7 @@ const Field kDatabaseFields[] = {
                                   {.fallback = "unset", .choices = kHostings}),
     field<&DatabaseSpec::regions>("regions", Shape::text_or_texts,
                                   "Zones or regions that hold the data; the first one has the primary.",
-                                  {.fallback = "one region, which is not checked"}),
+                                  {.fallback = "one region, which is not checked", .also = "region"}),
     field<&DatabaseSpec::failover>(
         "failover", Shape::text,
         "automatic: a standby takes over by itself when the primary is lost; manual: the database stops with it.",
@@ -588,7 +596,8 @@ availability = { mtbf = "2y", mttr = "4h" })",
 const Record kSpecRecord{
     "spec",
     "The sections of a spec. `[networks]`, `[volumes]`, `[secrets]` and `[configs]` mean the same as in a Compose "
-    "file. Any other top-level table is a zone, region or group.",
+    "file. Any other top-level table is a zone, region or group. The keys of `[cluster]`, `[goals]`, `[stack]` and "
+    "`[network]`, and `domain` of `[dns]`, may also stand before the first table, or in `[cluster]`.",
     R"(extends = "base.toml"
 
 [domains]

@@ -10,6 +10,10 @@ namespace {
 const Field kServiceFields[] = {
     field<&ServiceSpec::on>("on", Shape::text_or_texts, "Role, or roles, of the nodes that may run it.",
                             {.fallback = "`on` under [stack]", .choices = kRoles}),
+    field<&ServiceSpec::regions>("regions", Shape::text_or_texts, "Regions, or groups of regions, in which it may run.",
+                                 {.fallback = "all", .also = "region"}),
+    field<&ServiceSpec::zones>("zones", Shape::text_or_texts, "Zones in which it may run.",
+                               {.fallback = "all", .also = "zone"}),
     field<&ServiceSpec::per_zone>("per_zone", Shape::integer, "Number of tasks in each zone.", {.min = 1, .max = 1e6}),
     field<&ServiceSpec::global>("global", Shape::boolean, "One task on every node that has a role of `on`."),
     field<&ServiceSpec::spread>("spread", Shape::text_or_texts,

@@ -105,6 +105,7 @@ model::Service make_service(Resolver& resolver, const ServiceSpec& spec, const m
   service.compose_keys = std::make_shared<const model::ComposeKeys>(resolve_compose_keys(resolver, spec, stack));
   resolve_scale(resolver, spec, service);
   resolve_spread(resolver, spec, service);
+  service.constraints = constraints_of_places(resolver, spec);
   service.on_written = !spec.on.empty();
   service.on = service.on_written ? resolve_roles(resolver, spec.on, "services." + spec.key)
                                   : model::default_roles(resolver.cluster, &stack);

@@ -19,6 +19,7 @@ inline constexpr ShortName kShortNames[] = {
     {"labels", "deploy.labels", "Without a Swarm, they are the labels of the containers."},
     {"limit", "deploy.resources.limits"},
     {"max_per_node", "deploy.placement.max_replicas_per_node"},
+    {"memory", "mem_limit", "Like `cpus`, it is a limit, as in `docker run`. Only `reserve` counts for capacity."},
     {"reserve", "deploy.resources.reservations", "`generic = { gpu = 1 }` in it stands for `generic_resources`."},
     {"restart", "deploy.restart_policy", "A string, such as \"always\", is Compose's `restart`."},
     {"rollback", "deploy.rollback_config"},

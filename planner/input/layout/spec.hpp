@@ -78,6 +78,9 @@ struct PlaceSpec {
   Integer mtu;
   Texts home, domains;
   TextMap labels;
+  Number cpus;
+  Integer memory;  // bytes
+  Text arch, instance_type;
   std::vector<PoolSpec> managers, loadbalancer, loadbalancers, workers, services, nodes;
   bool holds_roles = false;  // has a role key, even if 0 or empty
   std::vector<PlaceSpec> racks;
@@ -101,7 +104,7 @@ struct ServiceSpec {
   Texts on, arch;
   Integer per_zone;
   Flag global, strict_zone, edge, optional;
-  std::optional<TextList> spread, uses;
+  std::optional<TextList> spread, uses, regions, zones;
   Text data;
   model::ComposeKeys compose;
 };
@@ -153,7 +156,7 @@ struct DnsOverrideSpec {
 
 struct DnsSpec {
   text::SourceRange where;
-  Text zone;
+  Text zone, domain;
   Texts records, providers, servers, caa;
   TextMap domains;
   std::vector<DnsOverrideSpec> overrides;

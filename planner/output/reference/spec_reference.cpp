@@ -77,6 +77,7 @@ void row(std::string& page, const layout::Field& field) {
     doc += fmt::format(" {} be {}.", field.shape == layout::Shape::record_map ? "NAME must" : "Must",
                        field.extra.grammar->words);
   if (field.has_implied_unit()) doc += fmt::format(" In {}.", field.extra.unit);
+  if (!field.extra.also.empty()) doc += fmt::format(" Also written `{}`.", field.extra.also);
   const std::string_view fallback = field.extra.required ? "**required**" : field.extra.fallback;
   page += fmt::format("| `{}` | {} | {} | {} |\n", field.name, escape(type_of(field)), escape(fallback), escape(doc));
 }

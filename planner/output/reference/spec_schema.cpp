@@ -8,6 +8,7 @@
 #include "planner/input/layout/compose_settings.hpp"
 #include "planner/input/layout/place_names.hpp"
 #include "planner/input/layout/records.hpp"
+#include "planner/input/layout/short_forms.hpp"
 #include "planner/input/layout/short_names.hpp"
 #include "planner/output/languages/json_text.hpp"
 #include "planner/output/reference/reference_texts.hpp"
@@ -54,12 +55,13 @@ Json any_of(std::vector<Json> forms) {
 }
 
 /// Returns one record in all its forms: table and shorthand.
-Json one(const layout::Field& field) {
+Json one(const layout::Field& field, bool in_array = false) {
   std::vector<Json> forms{reference(*field.extra.record)};
   if (field.extra.shorthand_integer) {
     layout::Field first = field.extra.record->fields.front();
     forms.push_back(number(first, "integer"));
   }
+  if (field.extra.shorthand_text && in_array) forms.push_back({{"type", "string"}});
   if (field.extra.shorthand_texts) forms.push_back({{"type", "array"}, {"items", {{"type", "string"}}}});
   return any_of(forms);
 }
@@ -80,11 +82,13 @@ Json shape_of(const layout::Field& field) {
     case layout::Shape::integer_or_integers:
       return any_of({number(field, "integer"), list_of(number(field, "integer"))});
     case layout::Shape::text_map: return map_of({{"type", plain}});
-    case layout::Shape::integer_map: return map_of(number(field, "integer"));
+    case layout::Shape::integer_map:
+      return field.extra.shorthand_text ? any_of({map_of(number(field, "integer")), text(field)})
+                                        : map_of(number(field, "integer"));
     case layout::Shape::number_table: return map_of(map_of(number(field, "number")));
     case layout::Shape::record: return one(field);
     case layout::Shape::records: return list_of(one(field));
-    case layout::Shape::record_or_records: return any_of({one(field), list_of(one(field))});
+    case layout::Shape::record_or_records: return any_of({one(field), list_of(one(field, true))});
     case layout::Shape::record_map: return map_of(one(field));
     case layout::Shape::text_list_map: {
       const Json list = list_of({{"type", "string"}});
@@ -114,7 +118,12 @@ Json object_of(const layout::Record& record) {
   json["properties"] = Json::object();
   for (const layout::Field& field : record.fields) {
     json["properties"][std::string(field.name)] = property(field);
-    if (field.extra.required) required.push_back(field.name);
+    if (!field.extra.also.empty()) json["properties"][std::string(field.extra.also)] = property(field);
+    if (!field.extra.required) continue;
+    if (field.extra.also.empty())
+      required.push_back(field.name);
+    else
+      json["anyOf"] = {Json{{"required", {field.name}}}, Json{{"required", {field.extra.also}}}};
   }
   if (!required.empty()) json["required"] = required;
   json["additionalProperties"] = record.rest ? shape_of(*record.rest) : Json(false);
@@ -160,7 +169,8 @@ void add_compose_keys(Json& service) {
   const auto add = [&](std::string_view name, const docker::KeyBranch& branch) {
     Json form = compose_form(branch);
     Json& known = keys[std::string(name)];
-    known = known.is_null() || known["type"] == form["type"] ? std::move(form) : Json{{"anyOf", Json::array({known, form})}};
+    const bool is_replaced = known.is_null() || known.value("type", Json()) == form.value("type", Json());
+    known = is_replaced ? std::move(form) : Json{{"anyOf", Json::array({known, form})}};
     known["description"] = fmt::format("As {} in a Compose file.", branch.key->path);
   };
   for (const docker::KeyBranch* key : layout::direct_compose_keys()) add(key->name, *key);
@@ -177,6 +187,39 @@ void add_object_sections(Json& table) {
   }
 }
 
+/// A place may have the name of this key.
+void allow_place(Json& field) {
+  const Json description = field.value("description", Json());
+  field = any_of({field, Json{{"$ref", "#/definitions/place-table"}}});
+  if (!description.is_null()) field["description"] = description;
+}
+
+/// Adds the keys that may stand at the top level or in [cluster].
+void add_loose_keys(Json& root, Json& definitions) {
+  Json loose = Json::object();
+  const auto add = [&](std::string_view table, std::string_view key) {
+    loose[std::string(key)] = {{"$ref", fmt::format("#/definitions/{}/properties/{}", table, key)}};
+  };
+  for (const layout::LooseKey& key : layout::loose_keys()) add(key.section, key.field->name);
+  for (const layout::Field& field : layout::kPlaceRecord.fields)
+    if (layout::is_loose_key_of_zone(field.name)) add("place", field.name);
+  Json machine = definitions["node"];
+  machine["properties"]["region"] = {{"type", "string"}, {"description", "Region of the node."}};
+  machine["properties"]["zone"] = {{"type", "string"}, {"description", "Zone of the node."}};
+  definitions["machines"] = list_of(std::move(machine));
+  loose["nodes"] = {{"$ref", "#/definitions/machines"}};
+
+  Json& cluster = definitions["cluster"];
+  for (const auto& [key, form] : loose.items()) {
+    cluster["properties"].emplace(key, Json(form));
+    Json& field = root["properties"][key];
+    if (field.is_null())
+      allow_place(field = form);
+    else
+      field = Json{{"description", field["description"]}, {"anyOf", Json::array({field, form})}};
+  }
+}
+
 /// Allows places inside places, but not inside racks.
 void open_places(Json& definitions) {
   Json rack = definitions["place"];
@@ -188,8 +231,11 @@ void open_places(Json& definitions) {
                                       {"description", "Racks by name."},
                                       {"propertyNames", name},
                                       {"additionalProperties", Json{{"$ref", "#/definitions/rack"}}}};
+  for (const layout::Field& field : layout::kPlaceRecord.fields)
+    if (layout::is_machine_key(field.name)) allow_place(place["properties"][std::string(field.name)]);
   place["propertyNames"] = name;
   place["additionalProperties"] = Json{{"$ref", "#/definitions/place"}};
+  definitions["place-table"] = {{"type", "object"}, {"allOf", Json::array({reference(layout::kPlaceRecord)})}};
 }
 
 }  // namespace
@@ -213,11 +259,9 @@ std::string emit_spec_schema() {
   definitions.erase("spec");
   root["propertyNames"] = Json{{"pattern", layout::kPlaceName.pattern}};
   root["additionalProperties"] = Json{{"$ref", "#/definitions/place"}};
-  for (const char* key : {"extends", "stacks", "networks", "volumes", "secrets", "configs"}) {
-    // A place may have one of these names.
-    Json& field = root["properties"][key];
-    field = Json{{"description", field["description"]}, {"anyOf", Json::array({field, root["additionalProperties"]})}};
-  }
+  for (const char* key : {"extends", "stacks", "networks", "volumes", "secrets", "configs"})
+    allow_place(root["properties"][key]);
+  add_loose_keys(root, definitions);
   add_typos_of_places(root, definitions);
   add_typos_of_levels(root);
   root["definitions"] = definitions;

@@ -230,7 +230,7 @@ TEST_CASE("each short name gives the same stack as its key of Compose, over a co
       {"limit", "{ memory = '2GiB' }"}, {"max_per_node", "2"},
       {"reserve", "{ memory = '1g' }"}, {"restart", "{ delay = '9s' }"},
       {"rollback", "{ delay = '9s' }"}, {"update", "{ order = 'start-first' }"},
-      {"where", "['node.platform.arch == x86_64']"}};
+      {"where", "['node.platform.arch == x86_64']"}, {"memory", "'3g'"}};
   const std::string spec = kSwarm + "[stack]\ncompose = 'compose.yml'\n[services.web]\n";
   for (const layout::ShortName& each : layout::kShortNames) {
     const Planned planned = plan(fmt::format("{}{} = {}", spec, each.name, values.at(each.name)), files);
