@@ -34,6 +34,7 @@ nav:
       - Overview: README.md
       - Install: docs/install.md
       - Quick start: docs/quick-start.md
+      - Move from one Compose host: docs/from-compose.md
       - Describe your cluster: docs/cluster.md
       - Add your services: docs/services.md
       - Check it in CI: docs/ci.md

@@ -228,6 +228,7 @@ struct InitArguments {
   std::string replace;  // the service
   std::vector<std::string> in;
   std::vector<std::string> files;  // of -f
+  std::string from;                // HOST:FOLDER
   LiveArguments swarm;
   planner::model::PlaceLabels places;
 };

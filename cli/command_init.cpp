@@ -142,6 +142,7 @@ std::string command_for(const std::vector<std::string>& files, const std::string
   };
   for (const std::string& file : files)
     add("-f", (std::filesystem::path(path).parent_path() / file).lexically_normal().string());
+  add("--from", arguments.from);
   if (arguments.swarm.live) words.emplace_back("--live");
   add("--context", arguments.swarm.context);
   for (const std::string& label : arguments.places.by) add("--by", label);
@@ -167,11 +168,26 @@ void tell_alternatives(const std::vector<planner::init::Alternative>& alternativ
       tell(streams, "    under [stacks.{}]: files = {}\n", stack, planner::file_edits::toml_list(files));
 }
 
+planner::init::ComposeHost host_of(const std::string& from, const planner::init::Project& project) {
+  const std::optional<planner::init::ComposeHost> host = planner::init::read_compose_host(from);
+  if (!host)
+    throw Error(ExitCode::bad_input,
+                Message("--from {}: is not a host name with an absolute path\n  fix: write what hostname and pwd print in "
+                        "the project's folder on that machine, as in --from shop-1:/srv/shop",
+                        from));
+  if (project.compose_files.empty() && project.found.stacks.empty())
+    throw Error(ExitCode::bad_input, Message("--from needs the project's Compose file, and none was found here\n  fix: "
+                                             "run swarmplan init in a copy of the project, or name the file with -f"));
+  return *host;
+}
+
 ExitCode init_spec(const InitArguments& arguments, Streams& streams) {
   const std::string path = arguments.path.empty() ? kDefaultSpec : arguments.path;
   const std::filesystem::path folder = std::filesystem::path(path).parent_path();
   if (!arguments.files.empty() && planner::pipeline::is_yaml_name(path))
     throw Error(ExitCode::bad_input, Message("{}: would be the name of the new spec\n  fix: write -f before each Compose file", path));
+  if (!arguments.from.empty() && arguments.swarm.asked())
+    throw Error(ExitCode::bad_input, Message("--from plans a new Swarm, so it cannot be used with --live or --context"));
   if (!arguments.files.empty()) require_compose_files(arguments.files, streams);
   planner::text::Sources read;
   planner::pipeline::Opened swarm;
@@ -180,8 +196,9 @@ ExitCode init_spec(const InitArguments& arguments, Streams& streams) {
     swarm = planner::pipeline::open_dump(dump, name, input_files(read, {}, arguments.places));
     if (!swarm.cluster) return report_invalid(swarm.errors, {{name, dump}}, streams);
   }
-  const planner::init::FirstSpec spec =
-      planner::init::first_spec(project_in(folder, arguments.files, read, swarm.cluster ? &swarm : nullptr));
+  planner::init::Project project = project_in(folder, arguments.files, read, swarm.cluster ? &swarm : nullptr);
+  if (!arguments.from.empty()) project.host = host_of(arguments.from, project);
+  const planner::init::FirstSpec spec = planner::init::first_spec(std::move(project));
   if (path == "-") {
     print(streams, spec.text, Look::source);
   } else {

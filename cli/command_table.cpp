@@ -537,6 +537,10 @@ void add_init(Options& options, Arguments& arguments) {
                      "A Compose file or stack file to use; repeatable, and later files override earlier ones. No other "
                      "file is added. By default, the files in the folder of PATH are used",
                      {.excludes = "--recipe"}});
+  options.push_back({"--from", &init.from, "HOST:FOLDER",
+                     "The host name of the machine on which Compose runs the project, and the project's folder there. "
+                     "The machine becomes a node, and the stack keeps its volumes and files",
+                     {.excludes = "--recipe"}});
   options.push_back({"--live", &init.swarm.live, "",
                      "Take the nodes, their labels and the names of the stacks from the running Swarm that the Docker "
                      "client connects to; changes nothing there",
@@ -702,6 +706,7 @@ constexpr Example kRebalance[] = {{"rebalance swarm.json", "unbalanced services,
                                   {"rebalance --live --format sh | sh", "run these commands", 0}};
 constexpr Example kInit[] = {{"init", "write cluster.toml, for the Compose file of this folder if it has one", 2},
                              {"init -f compose.yaml -f compose.prod.yaml", "use exactly these files", 0},
+                             {"init --from shop-1:/srv/shop", "move a project that Compose runs on that host", 0},
                              {"init --recipe postgres", "a three-node PostgreSQL cluster to replace yours", 0}};
 constexpr Example kFmt[] = {{"fmt cluster.toml", "print the formatted spec", 14},
                             {"fmt cluster.toml --check", "check in CI", 0}};
@@ -722,7 +727,7 @@ constexpr OptionGroup kChecks{"Checks in CI",
 constexpr OptionGroup kFailures{
     "Failures", "--fail --stop --drain --cut --one-way --slow --lossy --flap --update --all --max --seeds"};
 
-constexpr OptionGroup kInitGroups[] = {kInput, {"Recipes", "--recipe --replace --in"}, kSwarm};
+constexpr OptionGroup kInitGroups[] = {{"Input", "--file --from"}, {"Recipes", "--recipe --replace --in"}, kSwarm};
 constexpr OptionGroup kStackGroups[] = {{"Output", "--stack --explain"},
                                         {"Variables", "--values --file --env-file --interpolate"},
                                         {"Running Swarm", "--from-live --context"}};

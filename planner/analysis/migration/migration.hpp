@@ -85,6 +85,8 @@ struct Migration {
   failure::ApprovedState approved = {};
   /// The CPUs or memory of these hosts must change, which no step does.
   std::vector<std::string> resized = {};
+  /// This text is why_managers_drain's, and the first of the notes unless it is empty.
+  std::string why_drained = {};
   /// The notes are whole sentences for the user.
   std::vector<std::string> notes = {};
 

@@ -209,6 +209,7 @@ bool changes_heartbeat(const Side& from, const Side& to) {
 
 std::vector<std::string> notes_on(const Migration& migration, const Side& from, const Side& to, bool services) {
   Notes notes(migration, from, to);
+  if (!migration.why_drained.empty()) notes.notes.push_back(migration.why_drained);
   notes.on_layouts();
   notes.on_labels();
   notes.on_managers();

@@ -21,7 +21,6 @@
 #include "planner/input/stackfile/stack_names.hpp"
 #include "planner/output/file_edits/data_pins.hpp"
 #include "planner/output/file_edits/draft_steps.hpp"
-#include "planner/rules/services/service_constraints.hpp"
 
 namespace planner::init {
 namespace {
@@ -156,21 +155,6 @@ std::string add_retries_of_jobs(const rules::Facts& facts, ServiceLines& lines) 
       "Swarm ignores depends_on, so the spec repeats these jobs up to 10 times if they fail: {}. Check that each is "
       "safe to repeat.",
       text::enumerate(names));
-}
-
-void keep_with_data_on_managers(const rules::Facts& facts, ServiceLines& lines) {
-  const std::vector<model::Service>& services = facts.cluster.services;
-  const auto needs_manager = [&](std::size_t user) {
-    return rules::held_to_role(services[user], "manager") != nullptr;
-  };
-  for (const file_edits::DataSet& users : file_edits::sets_of_data(file_edits::WrittenInput(facts))) {
-    const auto held = std::ranges::find_if(users, needs_manager);
-    if (held == users.end()) continue;
-    for (const std::size_t user : users)
-      if (std::ranges::count(services[user].on, model::Role::manager) == 0)
-        lines[services[user].name] += fmt::format("on = [\"manager\"]  # shares data with {}, which needs a manager\n",
-                                                  text::visible_text(services[*held].name));
-  }
 }
 
 WrittenPins add_pins(const rules::Facts& facts, const NodesOfServices& running, ServiceLines& lines) {

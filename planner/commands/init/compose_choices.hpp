@@ -37,9 +37,6 @@ void add_needs_of_stores(const rules::Facts& facts, std::span<const text::Findin
 /// Returns a note for the user, or an empty string.
 std::string add_retries_of_jobs(const rules::Facts& facts, ServiceLines& lines);
 
-/// Services run on workers by default. Those that share local data with a service on the managers must follow it.
-void keep_with_data_on_managers(const rules::Facts& facts, ServiceLines& lines);
-
 struct WrittenPins {
   std::string labels;  // the table [cluster.labels]
   std::string note;    // for the user

@@ -8,6 +8,7 @@
 
 #include "planner/base/docker/node_match.hpp"
 #include "planner/base/model/edit_topology.hpp"
+#include "planner/base/model/placeholder_hosts.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/commands/pipeline/assumed_nodes.hpp"
 #include "planner/input/layout/place_names.hpp"
@@ -19,7 +20,7 @@ namespace planner::init {
 namespace {
 
 constexpr const char* kActiveManagers = R"([defaults.managers]
-availability = "active"  # the managers run tasks too
+availability = "active"  # the managers run tasks, also once there are workers
 
 )";
 
@@ -29,21 +30,9 @@ address_pool = "10.77.0.0/16"
 
 )";
 
-constexpr const char* kThreeZones =
-    R"(# These three zones of the region fra are examples. `managers` and `workers` count nodes, which are named
-# fra-a-manager-1, fra-a-worker-1 and so on. List machines that exist by their names:
-# nodes = [{ hostname = "mgr-1", role = "manager", address = "10.0.1.11" }]
-[fra.a]
-managers = 1
-workers = 1
-
-[fra.b]
-managers = 1
-workers = 1
-
-[fra.c]
-managers = 1
-workers = 1
+constexpr const char* kHeadOfThreeZones =
+    R"(# The region fra and its zones are examples. Replace each placeholder with the host name of one of your machines,
+# and add its private address, as in { hostname = "node-1", role = "manager", address = "10.0.1.11" }.
 )";
 
 constexpr const char* kHeadOfExampleNodes =
@@ -69,11 +58,11 @@ ExampleNodes nodes_of(const model::Topology& topology) {
   std::map<model::Role, std::size_t> counts;
   for (const model::Node& node : topology.nodes) {
     const model::Pool& pool = topology.pools[node.pool];
-    const std::string numbered = fmt::format("example-{}-{}", model::name_of(pool.role), ++counts[pool.role]);
+    const std::string numbered = model::placeholder_host(fmt::format("{}-{}", model::name_of(pool.role), ++counts[pool.role]));
     nodes.emplace_back(layout::kHostName.accepts(node.id) ? node.id : numbered, pool);
   }
   if (counts[model::Role::manager] % 2 == 0)
-    nodes.emplace_back("example-manager", model::Pool()).second.role = model::Role::manager;
+    nodes.emplace_back(model::placeholder_host("manager"), model::Pool()).second.role = model::Role::manager;
   return nodes;
 }
 
@@ -123,8 +112,14 @@ NodesText in_new_swarm(NodesText nodes) {
   return nodes;
 }
 
-NodesText nodes_of_new_swarm(bool needs_active_managers) {
-  return in_new_swarm({"", fmt::format("{}{}", needs_active_managers ? kActiveManagers : "", kThreeZones)});
+NodesText nodes_of_new_swarm(const std::string& first_host) {
+  const model::Pool manager{.role = model::Role::manager};
+  const auto zone = [&](char name, const std::string& host) {
+    return fmt::format("[fra.{}]\nnodes = [\n{}]\n\n", name, node_line(host, manager));
+  };
+  return in_new_swarm({"", std::string(kActiveManagers) + kHeadOfThreeZones +
+                               zone('a', first_host.empty() ? model::placeholder_host("1") : first_host) +
+                               zone('b', model::placeholder_host("2")) + zone('c', model::placeholder_host("3"))});
 }
 
 NodesText plain_nodes() {

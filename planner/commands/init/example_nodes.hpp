@@ -12,8 +12,8 @@ struct NodesText {
   std::string tables;
 };
 
-/// Returns three zones for a new Swarm.
-NodesText nodes_of_new_swarm(bool needs_active_managers);
+/// Returns three zones for a new Swarm, each with a manager that runs tasks. Without a name, the first is a placeholder too.
+NodesText nodes_of_new_swarm(const std::string& first_host = "");
 
 /// Returns one zone with three managers and three workers.
 NodesText plain_nodes();

@@ -4,9 +4,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <set>
+#include <utility>
 
 #include "planner/base/docker/names.hpp"
+#include "planner/base/text/ascii.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
@@ -16,7 +19,6 @@
 #include "planner/commands/init/project_paths.hpp"
 #include "planner/commands/init/running_names.hpp"
 #include "planner/commands/init/spec_parts.hpp"
-#include "planner/commands/pipeline/start_project.hpp"
 #include "planner/commands/pipeline/stopping_findings.hpp"
 #include "planner/input/live/import_spec.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
@@ -28,6 +30,9 @@ namespace {
 
 constexpr const char* kVariablesAtDeploy =
     "variables = \"deploy\"  # ${NAME} in this spec is a variable, from the shell or else from env_file\n";
+
+constexpr const char* kOnManagersToo =
+    "on = [\"manager\", \"worker\"]  # without this line, the services leave the managers once there is a worker\n";
 
 std::string one_or_list(const std::vector<std::string>& texts) {
   return texts.size() == 1 ? file_edits::toml_texts(texts).front() : file_edits::toml_list(texts);
@@ -84,6 +89,7 @@ class SpecWriter {
       spec_.notes.emplace_back(
           "COMPOSE_FILE in .env names the Compose files. Check that they are those for production.");
     }
+    if (project_.host) take_files_of_compose();
     if (found_.stacks.size() == 1 && needs_conversion(found_.stacks.front())) {
       project_.compose_files = found_.stacks.front().files;
       if (found_.named_by.contains(found_.stacks.front().stack)) deployed_name_ = found_.stacks.front().stack;
@@ -103,12 +109,33 @@ class SpecWriter {
       list_stacks();
     add_alternatives(converts ? project_.compose_files : std::vector<std::string>());
     tell_of_stops();
+    tell_of_unnamed_builds();
     spec_.text = parts_.text();
     spec_.left_out = std::move(found_);
     return std::move(spec_);
   }
 
  private:
+  /// Compose runs the files, also if they look like those of a stack.
+  void take_files_of_compose() {
+    std::vector<std::string>& files = project_.compose_files;
+    for (const lint::StackFiles& stack : std::exchange(found_.stacks, {}))
+      if (files.empty() || stack.files.front() == files.front())
+        files = stack.files;
+      else
+        std::ranges::copy(stack.files, std::back_inserter(found_.skipped["not used: --from takes one Compose project"]));
+  }
+
+  /// Returns the line of [stack] that keeps converted services on managers that run tasks.
+  const char* roles_line() const {
+    const auto runs_tasks = [](const model::Pool& pool) {
+      return pool.role == model::Role::manager && pool.availability == model::Availability::active;
+    };
+    const bool is_needed =
+        project_.swarm == nullptr || std::ranges::any_of(project_.swarm->cluster->topology.pools, runs_tasks);
+    return is_needed ? kOnManagersToo : "";
+  }
+
   /// Files that compete with no stack count only if the spec is a guess. If it has several stacks, they must be more
   /// than a base and its addition. Files that Docker would refuse are left out, unless the spec is no better.
   void add_alternatives(const std::vector<std::string>& converted) {
@@ -155,7 +182,7 @@ class SpecWriter {
 
   /// `key` is "files" or "compose".
   bool is_refused(const std::vector<std::string>& files, const char* key) const {
-    SpecParts trial{.nodes = nodes_of_new_swarm(true)};
+    SpecParts trial{.nodes = nodes_of_new_swarm()};
     trial.stacks = fmt::format("[stacks.a]\n{} = {}\n{}", key, one_or_list(files),
                                env_file_line(env_file_of_project(files, read_), read_));
     return count_refusals(trial, project_.inputs) > 0;
@@ -163,7 +190,7 @@ class SpecWriter {
 
   /// Two stacks that publish one port cannot both run. A guess gives way to a stack that a line deploys.
   void skip_guesses_that_clash() {
-    SpecParts trial{.nodes = nodes_of_new_swarm(true)};
+    SpecParts trial{.nodes = nodes_of_new_swarm()};
     for (const lint::StackFiles& stack : found_.stacks) trial.stacks += table_of(stack);
     const pipeline::Opened opened = pipeline::open_layout(trial.text(), "cluster.toml", project_.inputs);
     if (!opened.cluster) return;
@@ -184,20 +211,24 @@ class SpecWriter {
     });
   }
 
+  bool is_converted(const lint::StackFiles& stack) const {
+    return found_.by_compose.contains(stack.files.front()) && needs_conversion(stack);
+  }
+
   std::string table_of(const lint::StackFiles& stack) const {
-    const bool converts = found_.by_compose.contains(stack.files.front()) && needs_conversion(stack);
     return fmt::format("[stacks.{}]  # {}\n{} = {}\n{}\n", stack.stack, origin_comment(found_, stack.stack),
-                       converts ? "compose" : "files", one_or_list(stack.files), env_file_lines(stack, found_, read_));
+                       is_converted(stack) ? "compose" : "files", one_or_list(stack.files), env_file_lines(stack, found_, read_));
   }
 
   void list_stacks() {
     const bool has_both = !found_.deployed_by.empty() && found_.deployed_by.size() < found_.stacks.size();
     if (has_both && project_.swarm == nullptr) skip_guesses_that_clash();
+    const bool converts = std::ranges::any_of(found_.stacks, [&](const auto& each) { return is_converted(each); });
     parts_.stacks = fmt::format(
-        "[stack]\n{}# shared = \"/mnt/shared\"  # if all nodes mount network storage there\n\n"
+        "[stack]\n{}{}# shared = \"/mnt/shared\"  # if all nodes mount network storage there\n\n"
         "# Each name must be the one that `docker stack ls` shows. Under another name, a stack starts with empty "
         "volumes.\n{}",
-        kVariablesAtDeploy, found_.stacks.empty() ? "# [stacks.NAME]\n# files = \"PATH\"\n\n" : "");
+        kVariablesAtDeploy, converts ? roles_line() : "", found_.stacks.empty() ? "# [stacks.NAME]\n# files = \"PATH\"\n\n" : "");
     std::vector<std::string> names, guessed;
     for (const lint::StackFiles& stack : found_.stacks) {
       parts_.stacks += table_of(stack);
@@ -222,8 +253,8 @@ class SpecWriter {
   void write_compose_table(const std::vector<std::string>& as_configs) {
     const std::string env_file =
         env_lines_.value_or(env_file_line(env_file_of_project(project_.compose_files, read_), read_));
-    parts_.stacks = fmt::format("[stack]\ncompose = {}\n{}{}", file_edits::toml_list(project_.compose_files), env_file,
-                                kVariablesAtDeploy);
+    parts_.stacks = fmt::format("[stack]\ncompose = {}\n{}{}{}", file_edits::toml_list(project_.compose_files), env_file,
+                                kVariablesAtDeploy, roles_line());
     if (!as_configs.empty())
       parts_.stacks += fmt::format(
           "# These files travel with the stack, so no node needs them. Remove any that a service writes to.\n"
@@ -273,13 +304,20 @@ class SpecWriter {
       parts_.name = fmt::format("name = \"{}\"  # {}\n", deployed_name_, origin_comment(found_, deployed_name_));
       return;
     }
-    const std::string project = compose_project_name(project_.compose_files, project_.folder_name, read_);
+    const std::string folder =
+        project_.host ? project_.host->folder.substr(project_.host->folder.rfind('/') + 1) : project_.folder_name;
+    const std::string project = compose_project_name(project_.compose_files, folder, read_);
     const pipeline::Assessed assessed = assess_parts(parts_, project_.inputs);
     const std::string name =
         stack_name_for(project.empty() ? "app" : project, assessed.report ? &assessed.report->facts : nullptr);
     parts_.name = fmt::format("name = \"{}\"  # {}\n", name,
                               name == project ? "Compose's project name, so the volumes keep their names"
                                               : "the name of the stack, with which the names of its volumes begin");
+    if (name == project && project_.host)
+      spec_.notes.push_back(fmt::format(
+          "The stack is named {0}, so it finds the volumes of the Compose project {0}. If docker compose ls on {1} "
+          "shows another name, write that as name under [cluster].",
+          name, project_.host->name));
     if (name != project && !project.empty())
       spec_.notes.push_back(
           fmt::format("The project name {} is too long for Swarm, so the stack is named {}. To keep a "
@@ -293,8 +331,38 @@ class SpecWriter {
     for (const lint::StackFiles& stack : found_.stacks) whole.stacks += "\n" + table_of(stack);
     const std::optional<NodesText> nodes = better_nodes(std::move(whole), project_.inputs);
     if (nodes) parts_.nodes = *nodes;
-    return nodes ? "The nodes are examples that suit the services. Enter your own."
-                 : "The three zones are examples. Enter your own.";
+    return fmt::format("The {} are examples{}. Replace each placeholder with the host name of one of your machines.",
+                       nodes ? "nodes" : "three zones", nodes ? " that suit the services" : "");
+  }
+
+  /// Maps each service to the node that has its data, as far as that is known.
+  NodesOfServices find_data(const rules::Facts& facts) {
+    if (project_.swarm != nullptr) return nodes_of_services(*project_.swarm->dump, facts.cluster.name);
+    NodesOfServices nodes;
+    if (!project_.host) return nodes;
+    if (name_node_after(*project_.host, facts, parts_.nodes))
+      for (const model::Service& service : facts.cluster.services) nodes[service.name] = project_.host->name;
+    else
+      spec_.notes.push_back(fmt::format(
+          "The placement constraints of the Compose file do not let one node run all services with data, but {} has "
+          "all of it. Remove those constraints and the spec, and run swarmplan init again.",
+          project_.host->name));
+    return nodes;
+  }
+
+  /// The choices do not depend on the names of the images, so the spec stays valid when the user adds them.
+  void tell_of_unnamed_builds() {
+    const std::vector<std::string> names = std::exchange(parts_.unnamed_builds, {});
+    if (names.empty()) return;
+    spec_.notes.push_back(fmt::format(
+        "A deploy builds nothing, so give {} an image in the Compose file, in a registry that every node reaches. Keep "
+        "build, so that docker compose build --push fills the registry. The spec needs no change. For example:",
+        text::enumerate(names)));
+    spec_.notes.push_back(fmt::format("    image: registry.example/{}:1", text::lower_case(names.front())));
+  }
+
+  void add_notes(const std::vector<std::string>& notes) {
+    std::ranges::copy_if(notes, std::back_inserter(spec_.notes), [](const std::string& note) { return !note.empty(); });
   }
 
   /// Only the owner can make the choices that are left.
@@ -326,38 +394,40 @@ class SpecWriter {
   void make_choices() {
     const pipeline::Assessed plain = assess_parts(parts_, project_.inputs);
     if (!plain.report) return;
-    const NodesOfServices running = project_.swarm == nullptr
-                                        ? NodesOfServices()
-                                        : nodes_of_services(*project_.swarm->dump, plain.report->facts.cluster.name);
+    const NodesOfServices running = find_data(plain.report->facts);
     tell_of_missing(plain.report->facts.cluster.compose_source);
-    ProjectPaths paths = settle_project_paths(plain.report->facts, read_, !running.empty() || !deployed_name_.empty());
+    const bool is_deployed = project_.host || !running.empty() || !deployed_name_.empty();
+    ProjectPaths paths = settle_project_paths(plain.report->facts, read_, is_deployed);
     write_compose_table(paths.as_configs);
     parts_.mounts = std::move(paths.volumes);
-    spec_.notes.insert(spec_.notes.end(), paths.notes.begin(), paths.notes.end());
+    add_notes(paths.notes);
+    if (!project_.host) add_notes({paths.note_on_rest});
 
     const pipeline::Assessed mounted = assess_parts(parts_, project_.inputs);
     if (!mounted.report) return;
     const rules::Facts& facts = mounted.report->facts;
     add_needs_of_stores(facts, mounted.report->findings, warn_of_other_mounts(facts), parts_.services, parts_.mounts);
-    if (std::string note = add_retries_of_jobs(facts, parts_.services); !note.empty())
-      spec_.notes.push_back(std::move(note));
-    keep_with_data_on_managers(facts, parts_.services);
+    add_notes({add_retries_of_jobs(facts, parts_.services)});
+    if (project_.host) add_notes(steps_to_fill(*project_.host, facts.cluster.name, parts_.mounts));
 
     const pipeline::Assessed loose = assess_parts(parts_, project_.inputs);
     if (!loose.report) return;
     WrittenPins pins = add_pins(loose.report->facts, running, parts_.services);
     parts_.labels = std::move(pins.labels);
-    if (!pins.note.empty()) spec_.notes.push_back(std::move(pins.note));
+    add_notes({pins.note});
+    if (project_.host)
+      add_notes(keep_paths_of(*project_.host, loose.report->facts, parts_));
+    else if (!is_deployed && project_.swarm == nullptr && !parts_.labels.empty())
+      add_notes({"If Compose already runs this project, remove the spec, and run swarmplan init --from HOST:FOLDER. The "
+                 "stack then finds the volumes and the files on that host."});
   }
 
   void convert_compose_file() {
-    const bool needs_managers = std::ranges::any_of(project_.compose_files, [&](const std::string& file) {
-      return pipeline::needs_active_managers(file, read_(file).text.value_or(""));
-    });
-    if (project_.swarm == nullptr) parts_.nodes = nodes_of_new_swarm(needs_managers);
+    if (project_.swarm == nullptr) parts_.nodes = nodes_of_new_swarm(project_.host ? project_.host->name : "");
     parts_.name = "name = \"a\"\n";
     settle_override();
     write_compose_table({});
+    parts_.unnamed_builds = find_unnamed_builds(parts_, project_.inputs);
     name_stack();
     const std::string note_on_nodes = project_.swarm == nullptr ? fit_example_nodes() : "";
     make_choices();

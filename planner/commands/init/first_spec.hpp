@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "planner/commands/init/compose_host.hpp"
 #include "planner/commands/lint/find_stacks.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 
@@ -19,6 +20,7 @@ struct Project {
   model::InputFiles inputs;
   const pipeline::Opened* swarm = nullptr;  // the running Swarm, with --live
   bool is_chosen = false;                   // The user has named the files, so no others are looked for.
+  std::optional<ComposeHost> host = {};     // of --from
 };
 
 /// The spec could have these files instead.

@@ -177,11 +177,10 @@ class PathSettler {
                       "remove its lines under volumes in the spec. That keeps the bind mount.",
                       text::join(new_folders_, " and ")));
     if (!left_.empty())
-      settled_.notes.push_back(
-          fmt::format("These paths must exist on the nodes: {}. Before the deploy, swarmplan deploy --check prints the "
-                      "commands that "
-                      "copy or create them.",
-                      text::enumerate(left_)));
+      settled_.note_on_rest = fmt::format(
+          "These paths must exist on the nodes: {}. Before the deploy, swarmplan deploy --check prints the commands "
+          "that copy or create them.",
+          text::enumerate(left_));
   }
 
   const file_edits::WrittenInput input_;

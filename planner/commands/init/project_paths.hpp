@@ -11,7 +11,8 @@ namespace planner::init {
 struct ProjectPaths {
   std::vector<std::string> as_configs;  // The services only read these paths. Private keys stay out.
   ServiceMounts volumes;                // Named volumes replace the folders that hold nothing yet.
-  std::vector<std::string> notes;       // These sentences tell the user of both, and of the paths that are left.
+  std::vector<std::string> notes;       // These sentences tell the user of both.
+  std::string note_on_rest;             // It names the paths that are left, and is empty if there are none.
 };
 
 /// A stack that is deployed may have data in a folder that this machine lacks, so with `is_deployed` it gets no new

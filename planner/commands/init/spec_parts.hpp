@@ -18,6 +18,8 @@ struct SpecParts {
   std::string goals = {};  // the lines of [goals]
   ServiceLines services = {};
   ServiceMounts mounts = {};
+  /// The spec is judged as if these services had an image.
+  std::vector<std::string> unnamed_builds = {};
 
   std::string text() const;
 };
@@ -26,6 +28,9 @@ pipeline::Assessed assess_parts(const SpecParts& parts, const model::InputFiles&
 
 /// Returns the number of errors that keep Docker from getting the stack.
 std::size_t count_refusals(const SpecParts& parts, const model::InputFiles& inputs);
+
+/// Returns the services that Compose builds, and that have no image.
+std::vector<std::string> find_unnamed_builds(const SpecParts& parts, const model::InputFiles& inputs);
 
 /// Returns one zone of example nodes on which the services of the spec can run.
 NodesText fitting_nodes(SpecParts parts, const model::InputFiles& inputs);

@@ -187,10 +187,6 @@ bool has_services(const std::string& name, const std::string& text) {
   return services != nullptr && !services->entries.empty();
 }
 
-bool needs_active_managers(const std::string& name, const std::string& text) {
-  return std::ranges::any_of(services_in(name, text), rules::runs_only_on_managers);
-}
-
 PreparedRecipe prepare_recipe(const RecipeRequest& request) {
   return prepare_recipe_from_files(request, read_user_files(request));
 }

@@ -30,9 +30,6 @@ bool is_named_like_compose_file(std::string_view name);
 /// that the error gets reported.
 bool has_services(const std::string& name, const std::string& text);
 
-/// Returns true if a constraint lets a service of the file run only on managers.
-bool needs_active_managers(const std::string& name, const std::string& text);
-
 struct RecipeRequest {
   /// The name must be that of an existing recipe.
   std::string recipe;

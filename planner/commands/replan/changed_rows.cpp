@@ -6,7 +6,9 @@
 #include <algorithm>
 #include <set>
 
+#include "planner/analysis/migration/drained_managers.hpp"
 #include "planner/analysis/migration/resized.hpp"
+#include "planner/base/model/placeholder_hosts.hpp"
 #include "planner/base/text/natural_order.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/word_list.hpp"
@@ -116,6 +118,17 @@ std::set<std::string> managers_in(const SettingsByName& machines) {
   return names;
 }
 
+migration::TaskHosts task_hosts_in(const SettingsByName& machines) {
+  migration::TaskHosts hosts;
+  for (const auto& [name, settings] : machines) {
+    const std::string role = value_in(settings, "role"), availability = value_in(settings, "availability");
+    hosts.has_workers = hosts.has_workers || role == "worker";
+    if (role == "manager" && availability == "active") hosts.active_managers.push_back(name);
+    if (role == "manager" && availability == "drain") hosts.drained_managers.push_back(name);
+  }
+  return hosts;
+}
+
 std::string without_number(const std::string& host) { return host.substr(0, host.find_last_not_of("0123456789") + 1); }
 
 /// Maps a host name without its number, and a label, to a machine that has the label only in `plan`.
@@ -148,7 +161,10 @@ std::vector<std::string> machine_advice(const SettingsByName& before, const Sett
     else if (!name.starts_with("pool ") && is_resized(settings, after.at(name)))
       resized.push_back(name);
   const std::string migrate = "\n  swarmplan migrate --live " + text::shell_word(spec);
-  if (managers_in(before).empty()) return advice;
+  const auto is_replaced_placeholder = [&](const auto& machine) {
+    return model::is_placeholder_host(machine.first) && !after.contains(machine.first);
+  };
+  if (managers_in(before).empty() || std::ranges::any_of(before, is_replaced_placeholder)) return advice;
   if (one_goes)
     advice.push_back("Before you or Terraform destroy a machine, take it out of the Swarm:" + migrate);
   else if (managers_in(before) != managers_in(after))
@@ -157,6 +173,10 @@ std::vector<std::string> machine_advice(const SettingsByName& before, const Sett
   if (!resized.empty() && renumbering_words(before, after).empty())
     advice.push_back(migration::how_to_resize(resized, spec));
   return advice;
+}
+
+std::string drain_words(const SettingsByName& before, const SettingsByName& after) {
+  return migration::why_managers_drain(task_hosts_in(before), task_hosts_in(after));
 }
 
 std::string renumbering_words(const SettingsByName& before, const SettingsByName& after) {

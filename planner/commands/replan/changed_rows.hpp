@@ -24,6 +24,9 @@ std::vector<ChangedRow> service_rows(const SettingsByName& before, const Setting
 std::vector<std::string> machine_advice(const SettingsByName& before, const SettingsByName& after,
                                         const std::string& spec);
 
+/// Explains why managers stop running tasks. Returns an empty string unless a default of the spec drains them.
+std::string drain_words(const SettingsByName& before, const SettingsByName& after);
+
 /// Explains a label that has moved because pools share their numbers. Returns an empty string if none has.
 std::string renumbering_words(const SettingsByName& before, const SettingsByName& after);
 

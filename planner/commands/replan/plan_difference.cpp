@@ -6,6 +6,7 @@
 #include <array>
 #include <set>
 
+#include "planner/base/model/placeholder_hosts.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/replan/changed_rows.hpp"
@@ -24,7 +25,8 @@ constexpr std::size_t kNamesInRow = 3, kWidestName = 28;
 
 /// Returns nullopt if a report is missing or too old.
 std::optional<std::vector<ReportChange>> changes_of_reports(const PlanFiles& before, const PlanFiles& after,
-                                                            const SettingsByName& earlier_services) {
+                                                            const SettingsByName& earlier_services,
+ const SettingsByName& machines) {
   if (!before.contains("report.json")) return std::nullopt;
   auto earlier = comparison::read_report(before.at("report.json")).summary;
   auto now = comparison::read_report(after.at("report.json")).summary;
@@ -35,6 +37,9 @@ std::optional<std::vector<ReportChange>> changes_of_reports(const PlanFiles& bef
     if (const auto service = earlier_services.find("service " + name);
         data.postgres_major == 0 && service != earlier_services.end() && service->second.contains("image"))
       data.postgres_major = stackfile::postgres_major_of({.image = service->second.at("image")});
+  // A placeholder that the user has replaced never had any data.
+  for (auto& [name, data] : earlier->stored_data)
+    std::erase_if(data.nodes, [&](const std::string& node) { return model::is_placeholder_host(node) && !machines.contains(node); });
   std::vector<ReportChange> changes = comparison::compare_reports(*earlier, *now).changes;
   if (before.contains("stack.yml")) earlier->stacks.insert(earlier->name);
   if (after.contains("stack.yml")) now->stacks.insert(now->name);
@@ -191,9 +196,10 @@ PlanDifference plan_difference(const PlanFiles& before, const PlanFiles& after, 
   const ComparedContents contents = contents_of(before, after);
   const auto& [old_machines, old_services] = contents.before;
   const auto& [machines, services] = contents.after;
-  const std::optional<std::vector<ReportChange>> changes = changes_of_reports(before, after, old_services);
+  const std::optional<std::vector<ReportChange>> changes = changes_of_reports(before, after, old_services, machines);
 
   Screen screen(look);
+  screen.add_advice(drain_words(old_machines, machines));
   for (const std::string& words : machine_advice(old_machines, machines, look.spec)) screen.add_advice(words);
   if (changes) screen.add_changes(*changes, renumbering_words(old_machines, machines));
   const std::vector<ChangedRow> rows = service_rows(old_services, services);

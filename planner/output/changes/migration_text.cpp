@@ -92,6 +92,8 @@ Section verdict_of(const PlannedMigration& migrated) {
   const auto add = [&](std::string lead, std::string words) {
     section.blocks.emplace_back(Paragraph{std::move(words), std::move(lead), "", 0});
   };
+  if (!plan.why_drained.empty())
+    add("THE NEW SPEC DRAINS MANAGERS:", "the first note has the cause, and the lines that prevent it.");
   if (!plan.held_back.empty())
     add("INCOMPLETE:", fmt::format("{} cannot be changed without harm to a service. See the end of the steps.",
                                    text::counted(static_cast<int>(plan.held_back.size()), "node")));
@@ -110,7 +112,7 @@ Section verdict_of(const PlannedMigration& migrated) {
   else if (idle)
     add("NOTHING TO DO:", "both layouts have the same nodes, roles, labels and availability.");
   else if (plan.stages.size() == 1)
-    add("", plan.held_back.empty() ? "The managers stay the same." : "The steps change no manager.");
+    add("", plan.held_back.empty() ? "The managers stay the same." : "The steps change the role of no node.");
   else if (!exposed.empty())
     add(text::upper(text::counted(static_cast<int>(exposed.size()), "exposed state")) + ":",
         fmt::format(

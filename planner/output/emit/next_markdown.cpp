@@ -10,6 +10,7 @@
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/docker/swarm_defaults.hpp"
 #include "planner/base/docker/variables.hpp"
+#include "planner/base/model/placeholder_hosts.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
@@ -102,6 +103,14 @@ bool has_existing_machines(const model::Topology& topology) {
          std::ranges::none_of(topology.nodes, [](const model::Node& node) { return node.address.empty(); });
 }
 
+Markdown placeholders_note(const model::Topology& topology) {
+  std::vector<std::string> names;
+  for (const model::Node& node : topology.nodes)
+    if (model::is_placeholder_host(node.id)) names.push_back(node.id);
+  if (names.empty()) return "";
+  return Markdown("   - **First replace {} in the spec with your own host names, and plan again.**\n", text::enumerate(names));
+}
+
 Markdown machines_step(const report::Report& report) {
   const rules::Facts& facts = report.facts;
   const model::Network& network = facts.cluster.network;
@@ -113,13 +122,14 @@ Markdown machines_step(const report::Report& report) {
                              ? " Between the nodes, and only there, open 2377/tcp, 7946/tcp, 7946/udp and 4789/udp."
                              : Markdown();
   return Markdown(
-      "1. {}\n\n"
+      "1. {}\n\n{}"
       "   - To list them, run {} in the folder of the spec. For OpenTofu or Terraform, use {}.\n"
       "   - Each needs its planned host name, and Docker Engine.{}\n"
       "   - On a new Debian or Ubuntu machine, use {} as the user data to install Docker Engine. {}\n{}"
       "   - Add `--trust-new-hosts` to the first script that you run. If the machines have no public addresses, add "
       "`--jump HOST` to every script.\n\n",
       exist ? Markdown("Check the machines, and create those that do not exist yet:") : Markdown("Create the machines:"),
+      placeholders_note(facts.cluster.topology),
       command_on_spec(facts, "machines"), machines_file(report, "machines.auto.tfvars.json", " --format tfvars"), ports,
       machines_file(report, "cloud-init.yaml", " --format cloud-init"), login,
       other_release_note(facts.cluster.topology) + resources_note(facts.cluster.topology));
@@ -381,6 +391,9 @@ Markdown centralized(const report::Report& report) {
   const Markdown preparation = preparation_step(facts, number);
   text += preparation;
   if (!preparation.empty()) ++number;
+  const Markdown handover = runs ? Markdown() : compose_down_step(facts, number);
+  text += handover;
+  if (!handover.empty()) ++number;
   text += deploy_step(report, number) + verify_step(facts, number + 1);
   number += 2;
   const Markdown at_edges = edge_services_step(facts.cluster, number);

@@ -1,5 +1,6 @@
 #include "planner/output/emit/pins_step.hpp"
 
+#include <algorithm>
 #include <map>
 
 #include "planner/base/text/wording.hpp"
@@ -50,9 +51,20 @@ Markdown pins_step(const rules::Facts& facts, int number) {
       "{}. Check where the data is.\n\n{}"
       "   If swarmplan chose the node, it is a guess. To keep data that exists, name the machine that has it under "
       "`[cluster.labels]`, and plan again. That machine must be a node of the Swarm, and `docker volume ls` there must "
-      "show the volumes as `STACK_VOLUME`. Stop a Compose project with `docker compose down`, without `--volumes`, "
-      "before you deploy.\n\n",
+      "show the volumes as `STACK_VOLUME`.\n\n",
       number, pins);
+}
+
+Markdown compose_down_step(const rules::Facts& facts, int number) {
+  const stackfile::DataPlaces places(facts.stack);
+  const auto has_local_data = [&](const model::Service& service) {
+    return !service.as_written && places.of(service).reach == stackfile::DataReach::node;
+  };
+  if (facts.cluster.compose.empty() || std::ranges::none_of(facts.cluster.services, has_local_data)) return "";
+  return Markdown(
+      "{}. If Compose still runs this project, back up its data. Then stop it in its folder on that machine, so that "
+      "no two containers write to one volume. Do not add `--volumes`, which deletes the data:\n\n{}\n",
+      number, markdown_commands("docker compose down\n", 1));
 }
 
 }  // namespace planner::emit

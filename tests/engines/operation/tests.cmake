@@ -25,6 +25,8 @@ add_lab_test(upgrade_from_0_9 4 IN_LARGE_LAB upgrade.py 0.9.0-deploy)
 add_lab_test(upgrade_from_0_9_with_values 4 IN_LARGE_LAB upgrade.py 0.9.0-plan)
 add_script_test(tasks_of_manual PART engines MINUTES 8 NEEDS newer_engine
   COMMAND ${IN_LAB} ${NEWER_ENGINE} ${PYTHON} ${CMAKE_CURRENT_LIST_DIR}/tasks_of_manual.py ${SWARMPLAN})
+add_script_test(from_compose PART applications MINUTES 8 NEEDS newer_engine saved_images
+  COMMAND ${IN_LAB} --no-swarm ${NEWER_ENGINE} ${PYTHON} ${CMAKE_CURRENT_LIST_DIR}/from_compose.py ${SWARMPLAN} ${IMAGES})
 foreach(seed 1 2 3 4)
   add_script_test(months_of_operation_${seed} PART second-engine MINUTES 35 NEEDS newer_engine
     COMMAND ${IN_LARGE_LAB} ${NEWER_ENGINE} ${MONTHS} ${seed} 50)

@@ -1,0 +1,37 @@
+#include "planner/analysis/migration/drained_managers.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+
+#include "planner/base/text/wording.hpp"
+
+namespace planner::migration {
+
+TaskHosts task_hosts_of(const model::Topology& topology) {
+  TaskHosts hosts{.has_workers = std::ranges::count(topology.pools, model::Role::worker, &model::Pool::role) > 0};
+  for (const model::Node& node : topology.nodes) {
+    const model::Pool& pool = topology.pools[node.pool];
+    if (pool.role != model::Role::manager) continue;
+    if (pool.availability == model::Availability::active) hosts.active_managers.push_back(node.id);
+    if (pool.availability == model::Availability::drain) hosts.drained_managers.push_back(node.id);
+  }
+  return hosts;
+}
+
+std::string why_managers_drain(const TaskHosts& before, const TaskHosts& after) {
+  // A Swarm that had workers, and that keeps an active manager, drains the others on purpose.
+  if (!after.has_workers || (before.has_workers && !after.active_managers.empty())) return "";
+  std::vector<std::string> names;
+  std::ranges::copy_if(after.drained_managers, std::back_inserter(names),
+                       [&](const std::string& name) { return std::ranges::count(before.active_managers, name) > 0; });
+  if (names.empty()) return "";
+  return fmt::format(
+      "If a spec has a worker, its managers are drained by default, and its services run only on workers. That takes "
+      "all tasks off {}. To keep them there, write `availability = \"active\"` under [defaults.managers], and "
+      "`on = [\"manager\", \"worker\"]` under [stack].",
+      text::enumerate(names));
+}
+
+}  // namespace planner::migration

@@ -1,0 +1,128 @@
+#include "planner/commands/init/compose_host.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+#include "planner/base/docker/template.hpp"
+#include "planner/base/model/placeholder_hosts.hpp"
+#include "planner/base/text/path.hpp"
+#include "planner/base/text/shell_word.hpp"
+#include "planner/base/text/visible_text.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/input/layout/place_names.hpp"
+#include "planner/input/stackfile/placement_constraints.hpp"
+#include "planner/output/file_edits/mount_index.hpp"
+
+namespace planner::init {
+namespace {
+
+/// `path` and `compose_file` begin at the spec. Returns where the path lies on the host, if the two texts show that.
+std::optional<std::string> path_on(const ComposeHost& host, const std::string& compose_file, std::string path) {
+  path = text::path_from("", path) + "/";
+  std::string common = text::folder_of(text::path_from("", compose_file)), way_up;
+  for (; !path.starts_with(common); way_up += "../") {
+    if (common.ends_with("../")) return std::nullopt;
+    common = text::folder_of(file_edits::without_last_slash(common));
+  }
+  return text::path_from(host.folder + "/", way_up + path.substr(common.size()));
+}
+
+/// The short form of a mount has no room for a propagation, or for another colon.
+bool has_short_form(const file_edits::ServiceMount& each) {
+  const auto propagates = [](const yaml::YamlField& options) { return options.value.get("propagation") != nullptr; };
+  return each.mount->target && (each.path + *each.mount->target).find(':') == std::string::npos &&
+         std::ranges::none_of(each.mount->other_keys, propagates);
+}
+
+bool needs_path_of_host(const file_edits::WrittenInput& input, std::size_t index) {
+  const model::Service& service = input.cluster.services[index];
+  if (stackfile::stated_reach(service) == stackfile::DataReach::all) return false;
+  return std::ranges::any_of(input.mounts().of_service(index), [&](const file_edits::ServiceMount& each) {
+    return each.is_bind && !catalogue::is_on_every_host(each.path) &&
+           input.index.data_places().source_of(service, *each.mount).reach != stackfile::DataReach::all;
+  });
+}
+
+}  // namespace
+
+std::optional<ComposeHost> read_compose_host(std::string_view text) {
+  const std::size_t colon = text.find(":/");
+  if (colon == std::string_view::npos || std::ranges::count(text, ':') > 1) return std::nullopt;
+  const std::string name(text.substr(0, colon));
+  if (!layout::kHostName.accepts(name)) return std::nullopt;
+  return ComposeHost{name, text::path_from("", text.substr(colon + 1))};
+}
+
+bool name_node_after(const ComposeHost& host, const rules::Facts& facts, NodesText& nodes) {
+  const model::Topology& topology = facts.cluster.topology;
+  const stackfile::SwarmNodes swarm = stackfile::swarm_nodes(topology);
+  const stackfile::DataPlaces places(facts.stack);
+  const bool is_named = std::ranges::count(topology.nodes, host.name, &model::Node::id) > 0;
+  for (const model::Node& node : topology.nodes) {
+    const auto keeps_data_there = [&](const model::Service& service) {
+      return places.of(service).reach != stackfile::DataReach::node ||
+             std::ranges::count(stackfile::eligible_pools(topology, service, swarm), node.pool) > 0;
+    };
+    const bool may_be_host = is_named ? node.id == host.name : model::is_placeholder_host(node.id);
+    if (!may_be_host || !std::ranges::all_of(facts.cluster.services, keeps_data_there)) continue;
+    const std::string quoted = '"' + node.id + '"';
+    if (!is_named) nodes.tables.replace(nodes.tables.find(quoted), quoted.size(), '"' + host.name + '"');
+    return true;
+  }
+  return false;
+}
+
+std::vector<std::string> keep_paths_of(const ComposeHost& host, const rules::Facts& facts, SpecParts& parts) {
+  const file_edits::WrittenInput input(facts);
+  std::set<std::string> kept, left;
+  for (std::size_t i = 0; i < facts.cluster.services.size(); ++i) {
+    const model::Service& service = facts.cluster.services[i];
+    for (const file_edits::ServiceMount& each : input.mounts().of_service(i)) {
+      if (!each.is_bind || (each.path.starts_with('/') && each.mount->source)) continue;
+      const std::string written = each.written.empty() ? each.path : each.written;
+      const std::optional<std::string> path = path_on(host, facts.cluster.compose.front().name, each.path);
+      if (!path || !each.path.starts_with('.') || !each.mount->source || !has_short_form(each)) {
+        left.insert(text::visible_text(written));
+        continue;
+      }
+      const std::string entry = fmt::format("{}:{}{}", *path, *each.mount->target, *each.mount->read_only ? ":ro" : "");
+      parts.mounts[service.name].push_back({docker::escape_dollars(entry), "in place of " + written});
+      kept.insert(text::visible_text(*path));
+    }
+    if (needs_path_of_host(input, i) && !service.is_global() && service.constraints.empty() &&
+        !parts.services[service.name].starts_with("where"))
+      parts.services[service.name].insert(0, fmt::format("where = \"node.hostname == {}\"  # stays with its files\n", host.name));
+  }
+  std::vector<std::string> notes;
+  if (!kept.empty())
+    notes.push_back(fmt::format("The stack mounts these paths of {}, so leave them there: {}.", host.name,
+                                text::enumerate({kept.begin(), kept.end()})));
+  if (!left.empty())
+    notes.push_back(fmt::format("In the Compose file, write the absolute paths that these have on {}: {}.", host.name,
+                                text::enumerate({left.begin(), left.end()})));
+  return notes;
+}
+
+std::vector<std::string> steps_to_fill(const ComposeHost& host, const std::string& stack,
+                                       const ServiceMounts& new_volumes) {
+  std::vector<std::string> lines;
+  for (const auto& [service, mounts] : new_volumes) {
+    const std::string name = text::shell_word(service);
+    lines.push_back(fmt::format(
+        "{} has no named volume, so the stack gets an empty one. To keep the data, run this in {} on {}, just before "
+        "docker compose down:",
+        name, text::visible_text(host.folder), host.name));
+    lines.push_back("    docker compose stop " + name);
+    for (const NewMount& mount : mounts) {
+      const std::size_t colon = mount.entry.find(':');
+      lines.push_back(fmt::format("    docker compose cp {} - | docker run --rm -i -v {}_{}:/new busybox tar -xf - -C /new",
+                                  text::shell_word(service + mount.entry.substr(colon) + "/."), stack,
+                                  mount.entry.substr(0, colon)));
+    }
+  }
+  return lines;
+}
+
+}  // namespace planner::init
