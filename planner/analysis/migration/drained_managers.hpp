@@ -16,7 +16,7 @@ struct TaskHosts {
 
 TaskHosts task_hosts_of(const model::Topology& topology);
 
-/// Returns the cause and the lines that prevent it, in whole sentences, if the default of a spec with workers drains
+/// Returns the cause and the line that prevents it, in whole sentences, if the default of a spec with workers drains
 /// active managers. Otherwise the text is empty.
 std::string why_managers_drain(const TaskHosts& before, const TaskHosts& after);
 

@@ -27,6 +27,9 @@ std::string forced_update(const std::string& name) { return "docker service upda
 
 /// A task that has never started has no logs.
 std::string first_step(const std::string& name, const std::string& why) {
+  if (why.find("user specified IP address is supported only") != std::string::npos)
+    return "A node has a local network with the name of the stack's. If Compose runs the project there, run docker "
+           "compose down, and deploy again";
   if (why.find("No such image") == std::string::npos) return "docker service logs --tail 50 " + name;
   return "A node lacks the image, and cannot pull it. Check the registry. If it needs a login, add "
          "--with-registry-auth";

@@ -93,7 +93,8 @@ std::vector<std::string> keep_paths_of(const ComposeHost& host, const rules::Fac
     }
     if (needs_path_of_host(input, i) && !service.is_global() && service.constraints.empty() &&
         !parts.services[service.name].starts_with("where"))
-      parts.services[service.name].insert(0, fmt::format("where = \"node.hostname == {}\"  # stays with its files\n", host.name));
+      parts.services[service.name].insert(
+          0, fmt::format("where = \"node.hostname == {}\"  # stays with its files\n", host.name));
   }
   std::vector<std::string> notes;
   if (!kept.empty())
@@ -117,9 +118,9 @@ std::vector<std::string> steps_to_fill(const ComposeHost& host, const std::strin
     lines.push_back("    docker compose stop " + name);
     for (const NewMount& mount : mounts) {
       const std::size_t colon = mount.entry.find(':');
-      lines.push_back(fmt::format("    docker compose cp {} - | docker run --rm -i -v {}_{}:/new busybox tar -xf - -C /new",
-                                  text::shell_word(service + mount.entry.substr(colon) + "/."), stack,
-                                  mount.entry.substr(0, colon)));
+      lines.push_back(fmt::format(
+          "    docker compose cp {} - | docker run --rm -i -v {}_{}:/new busybox tar -xf - -C /new",
+          text::shell_word(service + mount.entry.substr(colon) + "/."), stack, mount.entry.substr(0, colon)));
     }
   }
   return lines;

@@ -19,11 +19,6 @@
 namespace planner::init {
 namespace {
 
-constexpr const char* kActiveManagers = R"([defaults.managers]
-availability = "active"  # the managers run tasks, also once there are workers
-
-)";
-
 constexpr const char* kNewNetwork = R"([network]
 # Overlay networks are cut from this range. It must not overlap the network of your machines, and cannot change later.
 address_pool = "10.77.0.0/16"
@@ -58,7 +53,8 @@ ExampleNodes nodes_of(const model::Topology& topology) {
   std::map<model::Role, std::size_t> counts;
   for (const model::Node& node : topology.nodes) {
     const model::Pool& pool = topology.pools[node.pool];
-    const std::string numbered = model::placeholder_host(fmt::format("{}-{}", model::name_of(pool.role), ++counts[pool.role]));
+    const std::string numbered =
+        model::placeholder_host(fmt::format("{}-{}", model::name_of(pool.role), ++counts[pool.role]));
     nodes.emplace_back(layout::kHostName.accepts(node.id) ? node.id : numbered, pool);
   }
   if (counts[model::Role::manager] % 2 == 0)
@@ -100,15 +96,14 @@ NodesText zone_with(const ExampleNodes& nodes) {
       has_place_label = has_place_label || text::is_listed(key, " group rack region role zone ");
   }
   return {has_place_label ? "place_labels = false  # the stacks use their own labels for locations or roles\n" : "",
-          fmt::format("{}{}nodes = [\n{}]\n", kActiveManagers, kHeadOfExampleNodes, lines)};
+          fmt::format("{}nodes = [\n{}]\n", kHeadOfExampleNodes, lines)};
 }
 
 }  // namespace
 
 NodesText in_new_swarm(NodesText nodes) {
   nodes.cluster_keys += "# engine = \"28.5\"  # the lowest version of Docker Engine in the Swarm\n";
-  nodes.tables.insert(nodes.tables.starts_with(kActiveManagers) ? std::string_view(kActiveManagers).size() : 0,
-                      kNewNetwork);
+  nodes.tables.insert(0, kNewNetwork);
   return nodes;
 }
 
@@ -117,14 +112,12 @@ NodesText nodes_of_new_swarm(const std::string& first_host) {
   const auto zone = [&](char name, const std::string& host) {
     return fmt::format("[fra.{}]\nnodes = [\n{}]\n\n", name, node_line(host, manager));
   };
-  return in_new_swarm({"", std::string(kActiveManagers) + kHeadOfThreeZones +
+  return in_new_swarm({"", kHeadOfThreeZones +
                                zone('a', first_host.empty() ? model::placeholder_host("1") : first_host) +
                                zone('b', model::placeholder_host("2")) + zone('c', model::placeholder_host("3"))});
 }
 
-NodesText plain_nodes() {
-  return {"", fmt::format("{}{}managers = 3\nworkers = 3\n", kActiveManagers, kHeadOfExampleNodes)};
-}
+NodesText plain_nodes() { return {"", fmt::format("{}managers = 3\nworkers = 3\n", kHeadOfExampleNodes)}; }
 
 NodesText nodes_for_services(model::Cluster cluster) {
   pipeline::assume_nodes(cluster);

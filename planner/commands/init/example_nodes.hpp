@@ -12,7 +12,7 @@ struct NodesText {
   std::string tables;
 };
 
-/// Returns three zones for a new Swarm, each with a manager that runs tasks. Without a name, the first is a placeholder too.
+/// Returns three zones for a new Swarm, each with a manager. Without a name, the first is a placeholder too.
 NodesText nodes_of_new_swarm(const std::string& first_host = "");
 
 /// Returns one zone with three managers and three workers.

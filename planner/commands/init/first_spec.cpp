@@ -32,7 +32,7 @@ constexpr const char* kVariablesAtDeploy =
     "variables = \"deploy\"  # ${NAME} in this spec is a variable, from the shell or else from env_file\n";
 
 constexpr const char* kOnManagersToo =
-    "on = [\"manager\", \"worker\"]  # without this line, the services leave the managers once there is a worker\n";
+    "on = [\"manager\", \"worker\"]  # the managers run services, also after you add workers\n";
 
 std::string one_or_list(const std::vector<std::string>& texts) {
   return texts.size() == 1 ? file_edits::toml_texts(texts).front() : file_edits::toml_list(texts);
@@ -123,17 +123,17 @@ class SpecWriter {
       if (files.empty() || stack.files.front() == files.front())
         files = stack.files;
       else
-        std::ranges::copy(stack.files, std::back_inserter(found_.skipped["not used: --from takes one Compose project"]));
+        std::ranges::copy(stack.files,
+                          std::back_inserter(found_.skipped["not used: --from takes one Compose project"]));
   }
 
-  /// Returns the line of [stack] that keeps converted services on managers that run tasks.
+  /// Returns the line of [stack] that keeps the managers running tasks, unless a running Swarm has drained one.
   const char* roles_line() const {
-    const auto runs_tasks = [](const model::Pool& pool) {
-      return pool.role == model::Role::manager && pool.availability == model::Availability::active;
+    const auto is_drained_manager = [](const model::Pool& pool) {
+      return pool.role == model::Role::manager && pool.availability == model::Availability::drain;
     };
-    const bool is_needed =
-        project_.swarm == nullptr || std::ranges::any_of(project_.swarm->cluster->topology.pools, runs_tasks);
-    return is_needed ? kOnManagersToo : "";
+    if (project_.swarm == nullptr) return kOnManagersToo;
+    return std::ranges::any_of(project_.swarm->cluster->topology.pools, is_drained_manager) ? "" : kOnManagersToo;
   }
 
   /// Files that compete with no stack count only if the spec is a guess. If it has several stacks, they must be more
@@ -211,24 +211,20 @@ class SpecWriter {
     });
   }
 
-  bool is_converted(const lint::StackFiles& stack) const {
-    return found_.by_compose.contains(stack.files.front()) && needs_conversion(stack);
-  }
-
   std::string table_of(const lint::StackFiles& stack) const {
+    const bool converts = found_.by_compose.contains(stack.files.front()) && needs_conversion(stack);
     return fmt::format("[stacks.{}]  # {}\n{} = {}\n{}\n", stack.stack, origin_comment(found_, stack.stack),
-                       is_converted(stack) ? "compose" : "files", one_or_list(stack.files), env_file_lines(stack, found_, read_));
+                       converts ? "compose" : "files", one_or_list(stack.files), env_file_lines(stack, found_, read_));
   }
 
   void list_stacks() {
     const bool has_both = !found_.deployed_by.empty() && found_.deployed_by.size() < found_.stacks.size();
     if (has_both && project_.swarm == nullptr) skip_guesses_that_clash();
-    const bool converts = std::ranges::any_of(found_.stacks, [&](const auto& each) { return is_converted(each); });
     parts_.stacks = fmt::format(
         "[stack]\n{}{}# shared = \"/mnt/shared\"  # if all nodes mount network storage there\n\n"
         "# Each name must be the one that `docker stack ls` shows. Under another name, a stack starts with empty "
         "volumes.\n{}",
-        kVariablesAtDeploy, converts ? roles_line() : "", found_.stacks.empty() ? "# [stacks.NAME]\n# files = \"PATH\"\n\n" : "");
+        kVariablesAtDeploy, roles_line(), found_.stacks.empty() ? "# [stacks.NAME]\n# files = \"PATH\"\n\n" : "");
     std::vector<std::string> names, guessed;
     for (const lint::StackFiles& stack : found_.stacks) {
       parts_.stacks += table_of(stack);
@@ -253,8 +249,8 @@ class SpecWriter {
   void write_compose_table(const std::vector<std::string>& as_configs) {
     const std::string env_file =
         env_lines_.value_or(env_file_line(env_file_of_project(project_.compose_files, read_), read_));
-    parts_.stacks = fmt::format("[stack]\ncompose = {}\n{}{}{}", file_edits::toml_list(project_.compose_files), env_file,
-                                kVariablesAtDeploy, roles_line());
+    parts_.stacks = fmt::format("[stack]\ncompose = {}\n{}{}{}", file_edits::toml_list(project_.compose_files),
+                                env_file, kVariablesAtDeploy, roles_line());
     if (!as_configs.empty())
       parts_.stacks += fmt::format(
           "# These files travel with the stack, so no node needs them. Remove any that a service writes to.\n"
@@ -418,8 +414,9 @@ class SpecWriter {
     if (project_.host)
       add_notes(keep_paths_of(*project_.host, loose.report->facts, parts_));
     else if (!is_deployed && project_.swarm == nullptr && !parts_.labels.empty())
-      add_notes({"If Compose already runs this project, remove the spec, and run swarmplan init --from HOST:FOLDER. The "
-                 "stack then finds the volumes and the files on that host."});
+      add_notes(
+          {"If Compose already runs this project, remove the spec, and run swarmplan init --from HOST:FOLDER. The "
+           "stack then finds the volumes and the files on that host."});
   }
 
   void convert_compose_file() {

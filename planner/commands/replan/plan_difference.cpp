@@ -26,7 +26,7 @@ constexpr std::size_t kNamesInRow = 3, kWidestName = 28;
 /// Returns nullopt if a report is missing or too old.
 std::optional<std::vector<ReportChange>> changes_of_reports(const PlanFiles& before, const PlanFiles& after,
                                                             const SettingsByName& earlier_services,
- const SettingsByName& machines) {
+                                                            const SettingsByName& machines) {
   if (!before.contains("report.json")) return std::nullopt;
   auto earlier = comparison::read_report(before.at("report.json")).summary;
   auto now = comparison::read_report(after.at("report.json")).summary;
@@ -39,7 +39,9 @@ std::optional<std::vector<ReportChange>> changes_of_reports(const PlanFiles& bef
       data.postgres_major = stackfile::postgres_major_of({.image = service->second.at("image")});
   // A placeholder that the user has replaced never had any data.
   for (auto& [name, data] : earlier->stored_data)
-    std::erase_if(data.nodes, [&](const std::string& node) { return model::is_placeholder_host(node) && !machines.contains(node); });
+    std::erase_if(data.nodes, [&](const std::string& node) {
+      return model::is_placeholder_host(node) && !machines.contains(node);
+    });
   std::vector<ReportChange> changes = comparison::compare_reports(*earlier, *now).changes;
   if (before.contains("stack.yml")) earlier->stacks.insert(earlier->name);
   if (after.contains("stack.yml")) now->stacks.insert(now->name);

@@ -201,13 +201,13 @@ void NodeWriter::find_defaults() {
 
 Toml NodeWriter::defaults() const {
   Toml text;
+  const bool workers = defaults_.contains(model::Role::worker);
   for (const auto& [role, defaults] : defaults_) {
     Entries entries;
     for (const std::string_view key : {"cpus", "memory", "arch", "os", "generic", "availability", "engine"}) {
       const auto found = defaults.values.find(key);
       if (found == defaults.values.end()) continue;
-      // Active managers are always stated, so that they stay active when the first worker is added.
-      const Toml without_saying = key == "availability" ? usual_availability(role, true) : Toml();
+      const Toml without_saying = key == "availability" ? usual_availability(role, workers) : Toml();
       if (found->second != without_saying && !(key == "engine" && found->second == Toml::of(engine_)))
         entries.emplace_back(key, found->second);
     }

@@ -93,7 +93,7 @@ Section verdict_of(const PlannedMigration& migrated) {
     section.blocks.emplace_back(Paragraph{std::move(words), std::move(lead), "", 0});
   };
   if (!plan.why_drained.empty())
-    add("THE NEW SPEC DRAINS MANAGERS:", "the first note has the cause, and the lines that prevent it.");
+    add("THE NEW SPEC DRAINS MANAGERS:", "the first note has the cause, and the line that prevents it.");
   if (!plan.held_back.empty())
     add("INCOMPLETE:", fmt::format("{} cannot be changed without harm to a service. See the end of the steps.",
                                    text::counted(static_cast<int>(plan.held_back.size()), "node")));

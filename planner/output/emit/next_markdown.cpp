@@ -108,7 +108,8 @@ Markdown placeholders_note(const model::Topology& topology) {
   for (const model::Node& node : topology.nodes)
     if (model::is_placeholder_host(node.id)) names.push_back(node.id);
   if (names.empty()) return "";
-  return Markdown("   - **First replace {} in the spec with your own host names, and plan again.**\n", text::enumerate(names));
+  return Markdown("   - **First replace {} in the spec with your own host names, and plan again.**\n",
+                  text::enumerate(names));
 }
 
 Markdown machines_step(const report::Report& report) {
@@ -128,15 +129,17 @@ Markdown machines_step(const report::Report& report) {
       "   - On a new Debian or Ubuntu machine, use {} as the user data to install Docker Engine. {}\n{}"
       "   - Add `--trust-new-hosts` to the first script that you run. If the machines have no public addresses, add "
       "`--jump HOST` to every script.\n\n",
-      exist ? Markdown("Check the machines, and create those that do not exist yet:") : Markdown("Create the machines:"),
-      placeholders_note(facts.cluster.topology),
-      command_on_spec(facts, "machines"), machines_file(report, "machines.auto.tfvars.json", " --format tfvars"), ports,
+      exist ? Markdown("Check the machines, and create those that do not exist yet:")
+            : Markdown("Create the machines:"),
+      placeholders_note(facts.cluster.topology), command_on_spec(facts, "machines"),
+      machines_file(report, "machines.auto.tfvars.json", " --format tfvars"), ports,
       machines_file(report, "cloud-init.yaml", " --format cloud-init"), login,
       other_release_note(facts.cluster.topology) + resources_note(facts.cluster.topology));
 }
 
 Markdown review_words() {
-  return "Read `report.txt` first, or open `report.html` and click a zone to simulate its failure. Then run these steps "
+  return "Read `report.txt` first, or open `report.html` and click a zone to simulate its failure. Then run these "
+         "steps "
          "in this folder to create a new Swarm. To change a Swarm, see \"If the Swarm already runs\".\n\n";
 }
 
@@ -171,8 +174,8 @@ Markdown tunnel_note(const model::Cluster& cluster) {
 
 Markdown bootstrap_step(const model::Cluster& cluster) {
   const model::Topology& topology = cluster.topology;
-  Markdown text = "2. Create the Swarm and label its nodes, from a machine that reaches every host over SSH:\n\n" + tunnel_note(cluster) +
-                  address_pool_note(cluster.network) + ingress_note(cluster);
+  Markdown text = "2. Create the Swarm and label its nodes, from a machine that reaches every host over SSH:\n\n" +
+                  tunnel_note(cluster) + address_pool_note(cluster.network) + ingress_note(cluster);
   const Shell flag = runbook::hosts_option(topology);
   if (!flag.empty()) {
     text += Markdown(
@@ -216,9 +219,9 @@ Markdown variables_note(const rules::Facts& facts, std::vector<std::string> unse
   std::erase_if(unset, [&](const std::string& name) { return std::ranges::find(env.names, name) != env.names.end(); });
   Markdown text;
   if (!env.names.empty())
-    text += Markdown(
-        "\n   First export {}. Compose takes {} from {}, which the spec does not name as its `env_file`.\n",
-        as_code(env.names), env.names.size() == 1 ? "it" : "them", markdown_code(env.file));
+    text +=
+        Markdown("\n   First export {}. Compose takes {} from {}, which the spec does not name as its `env_file`.\n",
+                 as_code(env.names), env.names.size() == 1 ? "it" : "them", markdown_code(env.file));
   if (!unset.empty())
     text += Markdown("\n   First export {}, because `stack.yml` has no default for {}.\n", as_code(unset),
                      unset.size() == 1 ? "it" : "them");
@@ -247,8 +250,7 @@ Markdown login_note(const stackfile::Stack& stack) {
                          : Markdown());
   if (!possible.empty())
     text +=
-        Markdown("\n   If {} needs a login, first run `docker login`{}.\n",
-                 as_code({possible.begin(), possible.end()}),
+        Markdown("\n   If {} needs a login, first run `docker login`{}.\n", as_code({possible.begin(), possible.end()}),
                  certain.empty() ? Markdown(", and add `--with-registry-auth` to the command") : Markdown());
   return text;
 }
@@ -257,10 +259,11 @@ Markdown login_note(const stackfile::Stack& stack) {
 Markdown changes_note(const rules::Facts& facts) {
   const model::Cluster& cluster = facts.cluster;
   if (cluster.compose.empty()) return "";
-  return Markdown("\n   `stack.yml` is generated from {}. To list the settings that were changed for Swarm ({}), run {} "
-                  "in the folder of the spec.\n",
-                  cluster.compose.front().name + (cluster.compose.size() > 1 ? " and others" : ""),
-                  deployment::changes_in_short(cluster, facts.stack), command_on_spec(facts, "stack", " --explain"));
+  return Markdown(
+      "\n   `stack.yml` is generated from {}. To list the settings that were changed for Swarm ({}), run {} "
+      "in the folder of the spec.\n",
+      cluster.compose.front().name + (cluster.compose.size() > 1 ? " and others" : ""),
+      deployment::changes_in_short(cluster, facts.stack), command_on_spec(facts, "stack", " --explain"));
 }
 
 Markdown deploy_step(const report::Report& report, int number) {
@@ -293,8 +296,7 @@ Markdown verify_step(const rules::Facts& facts, int number) {
   return Markdown(
       "\n{}. Verify that every node is Ready, that {} Leader or Reachable, and that every service has all its "
       "replicas:\n\n{}\n",
-      number,
-      facts.quorum->managers == 1 ? "the manager is" : fmt::format("{} managers are", facts.quorum->managers),
+      number, facts.quorum->managers == 1 ? "the manager is" : fmt::format("{} managers are", facts.quorum->managers),
       markdown_commands("docker node ls\n" + runbook::list_services(facts.stack) + "\n", 1));
 }
 
@@ -365,11 +367,12 @@ Markdown steps_for_running_swarm(const report::Report& report) {
   const Markdown pins = pins_step(facts, 2);
   const int number = pins.empty() ? 2 : 3;
   return text + pins +
-         Markdown("{}. Deploy, and wait until every service runs:\n\n{}\n"
-                  "{}. In the folder of the spec, {} lists what still differs from the plan.\n\n"
-                  "## If the Swarm does not exist yet\n\n",
-                  number, markdown_commands(deploy_command(report) + "\n", 1), number + 1,
-                  command_on_spec(facts, "drift", " --live"));
+         Markdown(
+             "{}. Deploy, and wait until every service runs:\n\n{}\n"
+             "{}. In the folder of the spec, {} lists what still differs from the plan.\n\n"
+             "## If the Swarm does not exist yet\n\n",
+             number, markdown_commands(deploy_command(report) + "\n", 1), number + 1,
+             command_on_spec(facts, "drift", " --live"));
 }
 
 Markdown centralized(const report::Report& report) {

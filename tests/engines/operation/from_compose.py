@@ -22,6 +22,7 @@ HOSTS = {"shop-1": "m", "shop-2": "a", "shop-3": "b", "shop-4": "c"}
 PROJECT, COPY = lab.HOME / "srv/shop", lab.HOME / "clone"
 POSTGRES, CLIENT = f"{lab.REGISTRY}/postgres:17", f"{lab.REGISTRY}/shell:local"
 DATABASES = "db", "audit"
+REFUSED = "swarmplan deploy --check", "DOCKER_HOST="
 
 
 def read_sections():
@@ -35,7 +36,7 @@ def read_sections():
 def run(command):
     code, output = lab.run("sh", "-c", command)
     print(f"$ {command}\n{output}", flush=True)
-    assert code == 0, code
+    assert code == (1 if command.startswith(REFUSED) else 0), code
     return output
 
 
@@ -131,6 +132,14 @@ def switch_over(section):
     assert [node for node, _ in containers_of("client")] == ["m", "a", "b"]
 
 
+def deploy_too_early():
+    """Another manager does not see the network of Compose. No second database may start on the volume."""
+    of_compose = containers_of("db")
+    assert "docker compose down" in run("DOCKER_HOST=ssh://deploy@192.168.77.2 swarmplan deploy --timeout 20")
+    assert containers_of("db") == of_compose
+    lab.remove_stack("shop")
+
+
 def check_next_steps():
     """NEXT.md has the commands of the page, in the same order."""
     steps = pathlib.Path("plan/NEXT.md").read_text(encoding="utf-8")
@@ -151,6 +160,7 @@ def main():
     check_next_steps()
     follow(sections["Prepare the Swarm"])
     assert containers_of("db") == of_compose, "the preparation has stopped Compose"
+    deploy_too_early()
     for command in re.findall(r"^    (docker compose .*)", said, re.M):
         on_host(command)
     switch_over(sections["Switch over"])
