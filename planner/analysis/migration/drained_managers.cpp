@@ -21,8 +21,8 @@ TaskHosts task_hosts_of(const model::Topology& topology) {
 }
 
 std::string why_managers_drain(const TaskHosts& before, const TaskHosts& after) {
-  // A Swarm that had workers, and that keeps an active manager, drains the others on purpose.
-  if (!after.has_workers || (before.has_workers && !after.active_managers.empty())) return "";
+  // The default drains all managers, so a spec that keeps one active drains the others on purpose.
+  if (!after.has_workers || !after.active_managers.empty()) return "";
   std::vector<std::string> names;
   std::ranges::copy_if(after.drained_managers, std::back_inserter(names),
                        [&](const std::string& name) { return std::ranges::count(before.active_managers, name) > 0; });

@@ -71,7 +71,7 @@ class Choices(InOwnFolder):
         compose(["keys"], maker={"image": "a", "volumes": ["keys:/keys"]},
                 user={"image": "b", "volumes": ["keys:/keys:ro"], **on_manager})
         spec = init()
-        self.assertEqual((set(pins(spec)), spec["services"]["maker"]["on"]), ({"maker", "user"}, ["manager"]))
+        self.assertEqual(set(pins(spec)), {"maker", "user"})
         self.assertFalse(rules() & {"volume-users-apart", "service-unplaceable", "stack-unplaceable"})
 
     def test_a_stack_without_data_has_both_goals(self):
@@ -160,7 +160,7 @@ class Choices(InOwnFolder):
         self.assertIn("echo $$(date) $$ $$1", read("plan/stack.yml"))
 
     def test_it_says_that_an_error_kept_it_from_choosing(self):
-        compose(web={"build": "."})
+        compose(web={"command": "run"})
         self.assertIn(b"run swarmplan init again", swarmplan("init").stderr)
 
     def test_an_override_is_taken_only_if_the_stack_needs_it(self):

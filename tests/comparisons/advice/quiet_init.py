@@ -177,7 +177,7 @@ class Pins(unittest.TestCase):
             self.assertEqual([each["rule"] for each in lint("--select", LOST)], [LOST])
             swarmplan("lint", ".", "--fail-on", "warning")
             swarmplan("lint", ".", "--fail-on", "info", codes=(1,))
-            self.assertIn(b"LOSING fra-a-worker-1 STOPS THE APPLICATION. db is pinned", swarmplan("report").stdout)
+            self.assertIn(b"LOSING placeholder-1 STOPS THE APPLICATION. db is pinned", swarmplan("report").stdout)
             write("cluster.toml", read("cluster.toml").replace("# application =", "application ="))
             self.assertEqual(list(self.severities("application-goal-missed").values()), ["error"])
 

@@ -47,6 +47,13 @@ class ExitCodes(OnSwarm):
         self.shop('stacks.blog.files = "blog.yml"\nstacks.blog.after = ["shop"]', web=WEB)
         self.deploy(2, says="undefined")
 
+    def test_a_network_of_compose_stops_the_stack(self):
+        self.shop(web=WEB)
+        self.swarm.docker("network", "create", "shop_default")
+        self.refuses("local network named shop_default.*docker compose down")
+        self.swarm.docker("network", "rm", "shop_default")
+        self.deploy(0)
+
     def test_no_docker_and_no_manager(self):
         self.shop(web=WEB)
         self.deploy(3, says="docker", PATH=os.getcwd())

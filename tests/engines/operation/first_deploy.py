@@ -41,8 +41,8 @@ class FirstDeploy(unittest.TestCase):
         self.addCleanup(lab.remove_stack, name)
         write("compose.yml", yaml.safe_dump({"name": name, **content}))
         self.run_ok("swarmplan", "init")
-        spec = re.sub(r"\[fra\..\]\nmanagers = 1\nworkers = 1\n", "", pathlib.Path("cluster.toml").read_text())
-        write("cluster.toml", spec.replace("fra-a-worker-1", "b").replace("survive =", "# ") + NODES)
+        spec = re.sub(r"\[fra\..\]\nnodes = \[\n.*\n\]\n|\non = .*", "", pathlib.Path("cluster.toml").read_text())
+        write("cluster.toml", spec.replace("placeholder-1", "b").replace("survive =", "# ") + NODES)
 
     def deploy(self):
         self.run_ok("swarmplan", "plan")

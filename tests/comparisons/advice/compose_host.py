@@ -1,0 +1,150 @@
+"""compose_host.py SWARMPLAN: checks the way from a project on one Compose host to a Swarm, and on to its first worker.
+tests/engines/operation/from_compose.py goes the same way on engines."""
+import json
+import os
+import re
+import sys
+import tomllib
+import unittest
+
+import yaml
+
+from fix_cases import InOwnFolder, read, stack, write
+from fix_runs import one_line, swarmplan
+
+FROM = "--from", "old-1:/srv/My_Shop/"
+DB = {"image": "postgres:17", "environment": {"POSTGRES_PASSWORD": "${PASSWORD:-x}"},
+      "volumes": ["rows:/var/lib/postgresql/data"]}
+WEB = {"image": "web:1", "ports": ["80:80"], "volumes": ["./media:/media"]}
+WORKER = '[fra.d]\nnodes = [{ hostname = "w1", role = "worker" }]\n'
+
+
+def compose(path="compose.yml", **services):
+    write(path, yaml.safe_dump({"services": services, "volumes": {"rows": None}}))
+
+
+def said(*words, code=0):
+    done = swarmplan(*words, codes=(code,))
+    return one_line(done.stdout + done.stderr)
+
+
+def edit(old, new):
+    write("cluster.toml", read("cluster.toml").replace(old, new))
+
+
+def nodes_of(service):
+    report = json.loads(swarmplan("report", "--format", "json").stdout)
+    return report["stored_data"][service]["nodes"]
+
+
+def sources(service):
+    swarmplan("plan")
+    return {each["target"]: each["source"] for each in stack("plan/stack.yml")["services"][service]["volumes"]}
+
+
+class Host(InOwnFolder):
+    def test_built_services_without_an_image_get_their_pins(self):
+        built = {"build": ".", "volumes": ["./media:/media"]}
+        compose(web=built, Worker=built, db=DB, tool={"build": ".", "profiles": ["tools"]})
+        self.assertIn("give Worker and web an image in the Compose file", said("init"))
+        tables = tomllib.loads(read("cluster.toml"))["services"]
+        self.assertEqual({name: "where" in table and "image" not in table for name, table in tables.items()},
+                         {"db": True, "web": True, "Worker": True})
+        self.assertIn("it is built, and has no image", said("plan", code=2))
+        built["image"] = "registry.example/web:1"
+        compose(web=built, Worker=built, db=DB)
+        swarmplan("plan")
+
+    def test_the_stack_has_the_name_and_the_paths_of_the_host(self):
+        write(".env", "FILES=./a$$b")
+        mounts = ["./media:/media", "./:/app:ro", "../keys:/keys:ro", "${FILES}:/files", "/opt/x:/x", "~/y:/y"]
+        compose(web={**WEB, "volumes": mounts}, db=DB, proxy={"image": "nginx", "volumes": ["./fonts:/fonts:ro"]})
+        self.assertIn("write the absolute paths that these have on old-1: ~/y.", said("init", *FROM))
+        self.assertEqual(tomllib.loads(read("cluster.toml"))["cluster"]["name"], "my_shop")
+        self.assertEqual(sources("web"), {"/media": "/srv/My_Shop/media", "/app": "/srv/My_Shop", "/keys": "/srv/keys",
+                                          "/files": "/srv/My_Shop/a$$b", "/x": "/opt/x", "/y": "~/y"})
+        self.assertEqual((nodes_of("web"), nodes_of("db")), (["old-1"], ["old-1"]))
+        self.assertIn("node.hostname == old-1",
+                      stack("plan/stack.yml")["services"]["proxy"]["deploy"]["placement"]["constraints"])
+
+    def test_the_folder_is_that_of_the_compose_file(self):
+        compose("ops/compose.yml", web={**WEB, "volumes": ["./media:/media", "../files:/files"]})
+        swarmplan("init", "-f", "ops/compose.yml", "--from", "old-1:/srv/shop/ops")
+        self.assertEqual(sources("web"), {"/media": "/srv/shop/ops/media", "/files": "/srv/shop/files"})
+
+    def test_the_host_meets_the_constraints_that_compose_has_ignored(self):
+        def on(constraint):
+            return {"deploy": {"placement": {"constraints": [constraint]}}}
+
+        for constraint in "node.labels.db == true", "node.role == worker", "node.hostname == old-1":
+            with self.subTest(constraint):
+                compose(web=WEB, db=DB | on(constraint))
+                swarmplan("init", *FROM)
+                self.assertEqual((nodes_of("web"), nodes_of("db")), (["old-1"], ["old-1"]))
+                os.remove("cluster.toml")
+        compose(web=WEB | on("node.role == manager"), db=DB | on("node.role == worker"))
+        self.assertIn("do not let one node run all services with data", said("init", *FROM))
+
+    def test_wrong_uses_write_nothing(self):
+        self.assertIn("needs the project's Compose file", said("init", *FROM, code=2))
+        compose(web=WEB)
+        for text in "old-1", "old-1:shop", ":/srv", "me@old-1:/srv", "old-1:/a:b":
+            self.assertIn("is not a host name with an absolute path", said("init", "--from", text, code=2))
+        self.assertIn("cannot be used with --live", said("init", *FROM, "--live", code=2))
+        self.assertFalse(os.path.exists("cluster.toml"))
+
+    def test_only_real_machines_have_data_to_leave_behind(self):
+        compose(web=WEB, db=DB, cache={"image": "redis:7"})
+        for options, first in ((), "host-1"), (FROM, "old-1"):
+            with self.subTest(options):
+                swarmplan("init", *options)
+                swarmplan("plan", "-o", first)
+                self.assertIn("placeholder-3 in the spec with your own host names", read(f"{first}/NEXT.md"))
+                edit("placeholder-", "host-")
+                self.assertNotRegex(said("plan", "-o", first), "DATA|destroy|managers change")
+                edit(first, "other")
+                self.assertIn("PUTS THE DATA OF", said("plan", "-o", first))
+                os.remove("cluster.toml")
+
+
+class FirstWorker(InOwnFolder):
+    def setUp(self):
+        super().setUp()
+        compose(web=WEB, db=DB, api={"image": "api:1", "deploy": {"replicas": 3}})
+        swarmplan("init", *FROM)
+
+    def start_without_workers(self):
+        swarmplan("plan")
+        write("old.toml", read("cluster.toml"))
+        self.earlier_stack = read("plan/stack.yml")
+        write("cluster.toml", read("cluster.toml") + WORKER)
+
+    def check_that_only_a_node_is_added(self):
+        steps = json.loads(swarmplan("migrate", "old.toml", "cluster.toml", "--format", "json").stdout)["steps"]
+        self.assertEqual([(step["action"], step["node"]) for step in steps], [("join", "w1"), ("label", "w1")])
+        self.assertNotIn("drained by default", said("plan"))
+        self.assertEqual(read("plan/stack.yml"), self.earlier_stack)
+
+    def test_the_spec_of_init_only_gets_a_node(self):
+        self.start_without_workers()
+        self.check_that_only_a_node_is_added()
+
+    def test_plan_and_migrate_print_the_line_that_keeps_the_managers_active(self):
+        write("cluster.toml", re.sub(r"\non = .*", "", read("cluster.toml")))
+        self.start_without_workers()
+        advice = r"drained by default.*? all tasks off old-1, placeholder-2 and .*? under (\[\w+\]): (on = \[.*?\])"
+        found = {re.search(advice, output).groups()
+                 for output in (said("migrate", "old.toml", "cluster.toml", code=1), said("plan"))}
+        ((table, line),) = found
+        edit(f"{table}\n", f"{table}\n{line}\n")
+        self.check_that_only_a_node_is_added()
+
+    def test_a_drain_on_purpose_gets_no_such_advice(self):
+        self.start_without_workers()
+        edit('"placeholder-2", role', '"placeholder-2", availability = "drain", role')
+        output = said("migrate", "old.toml", "cluster.toml") + said("plan")
+        self.assertIn("Drain placeholder-2", output)
+        self.assertNotIn("drained by default", output)
+
+
+unittest.main(argv=sys.argv[:1] + sys.argv[2:])
