@@ -126,4 +126,19 @@ std::vector<std::string> steps_to_fill(const ComposeHost& host, const std::strin
   return lines;
 }
 
+std::string note_on_anonymous_data(const rules::Facts& facts) {
+  const stackfile::DataPlaces places(facts.stack);
+  std::vector<std::string> names;
+  for (const model::Service& service : facts.cluster.services)
+    if (const stackfile::KeptData data = places.of(service);
+        data.unmounted ||
+        std::ranges::count(data.staying, stackfile::kAnonymousVolume, &stackfile::MountData::name) > 0)
+      names.push_back(text::visible_text(service.name));
+  if (names.empty()) return "";
+  return fmt::format(
+      "The stack does not get what these services have outside named volumes and bind mounts: {}. If you need that "
+      "data, save it before docker compose down.",
+      text::enumerate(names));
+}
+
 }  // namespace planner::init

@@ -30,4 +30,7 @@ std::vector<std::string> keep_paths_of(const ComposeHost& host, const rules::Fac
 std::vector<std::string> steps_to_fill(const ComposeHost& host, const std::string& stack,
                                        const ServiceMounts& new_volumes);
 
+/// Names the services that still have data in no named volume and no bind mount. The text is empty if there are none.
+std::string note_on_anonymous_data(const rules::Facts& facts);
+
 }  // namespace planner::init

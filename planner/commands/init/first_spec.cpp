@@ -411,12 +411,14 @@ class SpecWriter {
     WrittenPins pins = add_pins(loose.report->facts, running, parts_.services);
     parts_.labels = std::move(pins.labels);
     add_notes({pins.note});
-    if (project_.host)
+    if (project_.host) {
       add_notes(keep_paths_of(*project_.host, loose.report->facts, parts_));
-    else if (!is_deployed && project_.swarm == nullptr && !parts_.labels.empty())
-      add_notes(
-          {"If Compose already runs this project, remove the spec, and run swarmplan init --from HOST:FOLDER. The "
-           "stack then finds the volumes and the files on that host."});
+      add_notes({note_on_anonymous_data(loose.report->facts)});
+    } else if (!is_deployed && project_.swarm == nullptr && !parts_.labels.empty()) {
+      spec_.notes.emplace_back(
+          "If Compose already runs this project, remove the spec, and run swarmplan init --from HOST:FOLDER. The stack "
+          "then finds the volumes and the files on that host.");
+    }
   }
 
   void convert_compose_file() {

@@ -10,7 +10,7 @@ import unittest
 import yaml
 
 from fix_cases import InOwnFolder, read, stack, write
-from fix_runs import one_line, swarmplan
+from fix_runs import application_of, one_line, swarmplan
 
 FROM = "--from", "old-1:/srv/My_Shop/"
 DB = {"image": "postgres:17", "environment": {"POSTGRES_PASSWORD": "${PASSWORD:-x}"},
@@ -33,8 +33,7 @@ def edit(old, new):
 
 
 def nodes_of(service):
-    report = json.loads(swarmplan("report", "--format", "json").stdout)
-    return report["stored_data"][service]["nodes"]
+    return next(each["nodes"] for each in application_of()["stored_data"]["services"] if each["service"] == service)
 
 
 def sources(service):
@@ -85,6 +84,14 @@ class Host(InOwnFolder):
         compose(web=WEB | on("node.role == manager"), db=DB | on("node.role == worker"))
         self.assertIn("do not let one node run all services with data", said("init", *FROM))
 
+    def test_it_names_the_data_that_the_stack_does_not_get(self):
+        compose(web=WEB, db=DB, audit={**DB, "volumes": []}, queue={"image": "redis:7"},
+                app={"image": "app:1", "volumes": ["/files"]})
+        notes = said("init", *FROM)
+        self.assertIn("outside named volumes and bind mounts: app and queue.", notes)
+        self.assertEqual(re.findall(r"docker compose cp (\S+) .*? -v (\S+)", notes),
+                         [("audit:/var/lib/postgresql/data/.", "my_shop_audit-data:/new")])
+
     def test_wrong_uses_write_nothing(self):
         self.assertIn("needs the project's Compose file", said("init", *FROM, code=2))
         compose(web=WEB)
@@ -116,18 +123,19 @@ class FirstWorker(InOwnFolder):
     def start_without_workers(self):
         swarmplan("plan")
         write("old.toml", read("cluster.toml"))
-        self.earlier_stack = read("plan/stack.yml")
         write("cluster.toml", read("cluster.toml") + WORKER)
 
     def check_that_only_a_node_is_added(self):
         steps = json.loads(swarmplan("migrate", "old.toml", "cluster.toml", "--format", "json").stdout)["steps"]
         self.assertEqual([(step["action"], step["node"]) for step in steps], [("join", "w1"), ("label", "w1")])
-        self.assertNotIn("drained by default", said("plan"))
-        self.assertEqual(read("plan/stack.yml"), self.earlier_stack)
+        self.assertNotRegex(said("plan"), "drained by default|DATA")
+        self.assertEqual((nodes_of("web"), nodes_of("db")), (["old-1"], ["old-1"]))
 
     def test_the_spec_of_init_only_gets_a_node(self):
         self.start_without_workers()
+        earlier = read("plan/stack.yml")
         self.check_that_only_a_node_is_added()
+        self.assertEqual(read("plan/stack.yml"), earlier)
 
     def test_plan_and_migrate_print_the_line_that_keeps_the_managers_active(self):
         write("cluster.toml", re.sub(r"\non = .*", "", read("cluster.toml")))

@@ -188,6 +188,7 @@ class FirstSpec(OnSwarm):
                 os.remove("cluster.toml")
             self.assertIn(words, swarmplan("init", "--live", shell=self.swarm.environment))
             self.assertEqual("in place of ./rows" in read("cluster.toml"), not is_running)
+            self.assertIn('on = ["manager", "worker"]', read("cluster.toml"))
         swarmplan("plan")
         done = deploy(script="plan/labels.sh", swarm=self.swarm)
         self.assertEqual(done.code, 0, done.output)

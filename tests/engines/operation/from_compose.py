@@ -19,7 +19,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "comparisons/a
 from manual_pages import DOCS, apply_block, blocks_of, commands_of, shows  # noqa: E402
 
 HOSTS = {"shop-1": "m", "shop-2": "a", "shop-3": "b", "shop-4": "c"}
-PROJECT, COPY = lab.HOME / "srv/shop", lab.HOME / "clone"
+PROJECT, COPY = pathlib.Path("/srv/shop"), lab.HOME / "clone"
 POSTGRES, CLIENT = f"{lab.REGISTRY}/postgres:17", f"{lab.REGISTRY}/shell:local"
 DATABASES = "db", "audit"
 REFUSED = "swarmplan deploy --check", "DOCKER_HOST="
@@ -27,8 +27,8 @@ REFUSED = "swarmplan deploy --check", "DOCKER_HOST="
 
 def read_sections():
     page = (DOCS / "from-compose.md").read_text(encoding="utf-8")
-    for old, new in [("registry.example", lab.REGISTRY), ("postgres:17", POSTGRES), ("/srv/shop", str(PROJECT)),
-                     ("10.0.1.", "192.168.77."), *HOSTS.items()]:
+    for old, new in [("registry.example", lab.REGISTRY), ("postgres:17", POSTGRES), ("10.0.1.", "192.168.77."),
+                     *HOSTS.items()]:
         page = page.replace(old, new)
     return dict(section.lstrip("# ").split("\n", 1) for section in page.split("\n## "))
 
@@ -65,7 +65,7 @@ def install_compose(images):
     plugins = lab.HOME / ".docker/cli-plugins"
     plugins.parent.mkdir()
     plugins.symlink_to(pathlib.Path(shutil.which("docker")).parents[1] / "libexec/docker/cli-plugins")
-    os.environ.update(DOCKER_BUILDKIT="0", COMPOSE_BAKE="false")
+    os.environ["DOCKER_BUILDKIT"] = "0"
     lab.docker("load", "--input", images)
     for image in POSTGRES, CLIENT:
         lab.docker("tag", image.partition("/")[2], image)
@@ -75,7 +75,7 @@ def install_compose(images):
 
 def write_project(introduction):
     """The kernel may lack IPVS, so the databases have no virtual address."""
-    PROJECT.mkdir(parents=True)
+    PROJECT.mkdir()
     os.chdir(PROJECT)
     follow(introduction)
     project = yaml.safe_load(pathlib.Path("compose.yml").read_text())
