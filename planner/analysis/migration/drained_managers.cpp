@@ -29,7 +29,7 @@ std::string why_managers_drain(const TaskHosts& before, const TaskHosts& after) 
   if (names.empty()) return "";
   return fmt::format(
       "If a spec has a worker, its managers are drained by default, and its services run only on workers. That takes "
-      "all tasks off {}. To keep them there, write this under [stack]: on = [\"manager\", \"worker\"]",
+      "all tasks off {}. To keep them there, add this line to [stack]: on = [\"manager\", \"worker\"]",
       text::enumerate(names));
 }
 

@@ -140,7 +140,7 @@ class FirstWorker(InOwnFolder):
     def test_plan_and_migrate_print_the_line_that_keeps_the_managers_active(self):
         write("cluster.toml", re.sub(r"\non = .*", "", read("cluster.toml")))
         self.start_without_workers()
-        advice = r"drained by default.*? all tasks off old-1, placeholder-2 and .*? under (\[\w+\]): (on = \[.*?\])"
+        advice = r"drained by default.*? all tasks off old-1, placeholder-2 and .*? line to (\[\w+\]): (on = \[.*?\])"
         found = {re.search(advice, output).groups()
                  for output in (said("migrate", "old.toml", "cluster.toml", code=1), said("plan"))}
         ((table, line),) = found
