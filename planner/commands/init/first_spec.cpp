@@ -311,8 +311,9 @@ class SpecWriter {
                                               : "the name of the stack, with which the names of its volumes begin");
     if (name == project && project_.host)
       spec_.notes.push_back(fmt::format(
-          "The stack is named {0}, so it finds the volumes of the Compose project {0}. If docker compose ls on {1} "
-          "shows another name, write that as name under [cluster].",
+          "The stack is named {0}, so it finds the volumes of the Compose project {0}. Check with docker compose ls "
+          "on {1}. If that shows another name, write it as name under [cluster]. If it shows other files, remove the "
+          "spec, and give them to swarmplan init with -f.",
           name, project_.host->name));
     if (name != project && !project.empty())
       spec_.notes.push_back(
