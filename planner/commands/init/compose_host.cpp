@@ -131,7 +131,7 @@ std::string note_on_anonymous_data(const rules::Facts& facts) {
   std::vector<std::string> names;
   for (const model::Service& service : facts.cluster.services)
     if (const stackfile::KeptData data = places.of(service);
-        data.unmounted ||
+        data.unmounted || data.may_lose_folder ||
         std::ranges::count(data.staying, stackfile::kAnonymousVolume, &stackfile::MountData::name) > 0)
       names.push_back(text::visible_text(service.name));
   if (names.empty()) return "";

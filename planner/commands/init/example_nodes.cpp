@@ -47,15 +47,17 @@ std::string node_line(const std::string& name, const model::Pool& pool) {
 /// Each pair has a host name and the properties of that node.
 using ExampleNodes = std::vector<std::pair<std::string, model::Pool>>;
 
-/// The names are valid in a spec, and the number of managers is odd.
-ExampleNodes nodes_of(const model::Topology& topology) {
+/// A node is a placeholder unless a constraint gives it a name that is valid in a spec. The number of managers is odd.
+ExampleNodes nodes_of(const model::Cluster& cluster) {
+  const model::Topology& topology = cluster.topology;
   ExampleNodes nodes;
   std::map<model::Role, std::size_t> counts;
   for (const model::Node& node : topology.nodes) {
     const model::Pool& pool = topology.pools[node.pool];
     const std::string numbered =
         model::placeholder_host(fmt::format("{}-{}", model::name_of(pool.role), ++counts[pool.role]));
-    nodes.emplace_back(layout::kHostName.accepts(node.id) ? node.id : numbered, pool);
+    const bool is_named = std::ranges::count(cluster.named_hosts, node.id) > 0 && layout::kHostName.accepts(node.id);
+    nodes.emplace_back(is_named ? node.id : numbered, pool);
   }
   if (counts[model::Role::manager] % 2 == 0)
     nodes.emplace_back(model::placeholder_host("manager"), model::Pool()).second.role = model::Role::manager;
@@ -121,7 +123,7 @@ NodesText plain_nodes() { return {"", fmt::format("{}managers = 3\nworkers = 3\n
 
 NodesText nodes_for_services(model::Cluster cluster) {
   pipeline::assume_nodes(cluster);
-  ExampleNodes nodes = nodes_of(cluster.topology);
+  ExampleNodes nodes = nodes_of(cluster);
   add_spread_labels(cluster.services, nodes);
   add_generic_resources(cluster.services, nodes);
   NodesText text = zone_with(nodes);
