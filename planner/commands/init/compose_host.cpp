@@ -127,13 +127,15 @@ std::vector<std::string> steps_to_fill(const ComposeHost& host, const std::strin
 }
 
 std::string note_on_anonymous_data(const rules::Facts& facts) {
-  const stackfile::DataPlaces places(facts.stack);
+  const file_edits::WrittenInput input(facts);
   std::vector<std::string> names;
-  for (const model::Service& service : facts.cluster.services)
-    if (const stackfile::KeptData data = places.of(service);
-        data.unmounted || data.may_lose_folder ||
+  for (const model::Service& service : facts.cluster.services) {
+    const stackfile::KeptData data = input.index.data_places().of(service);
+    const application::Part* part = input.part_of(service);
+    if (data.unmounted || data.may_lose_folder || (part != nullptr && part->keeps_data_in_memory()) ||
         std::ranges::count(data.staying, stackfile::kAnonymousVolume, &stackfile::MountData::name) > 0)
       names.push_back(text::visible_text(service.name));
+  }
   if (names.empty()) return "";
   return fmt::format(
       "The stack does not get what these services have outside named volumes and bind mounts: {}. If you need that "

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <tuple>
 
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/toml_text/print_toml.hpp"
@@ -50,9 +51,10 @@ std::vector<text::Finding> flaws_of(const SpecParts& parts, const model::InputFi
   return findings;
 }
 
-/// An error weighs more than any number of warnings.
-std::pair<std::ptrdiff_t, std::size_t> weight_of(const std::vector<text::Finding>& flaws) {
-  return {std::ranges::count(flaws, text::Severity::error, &text::Finding::severity), flaws.size()};
+/// A service without a node weighs most, because it hides its other flaws. An error weighs more than any warnings.
+std::tuple<std::ptrdiff_t, std::ptrdiff_t, std::size_t> weight_of(const std::vector<text::Finding>& flaws) {
+  return {std::ranges::count(flaws, "service-unplaceable", &text::Finding::rule),
+          std::ranges::count(flaws, text::Severity::error, &text::Finding::severity), flaws.size()};
 }
 
 /// Files with errors give the spec no services, but `lint` still compares their constraints with the nodes.
