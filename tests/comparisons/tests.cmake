@@ -20,7 +20,7 @@ foreach(name known_fixes known_moves known_questions known_recipe_files)
 endforeach()
 foreach(name several_stacks named_stacks environments repositories second_plan one_answer first_day
     init_for_compose init_for_swarm init_with_files quiet_init first_week manual_tasks converted_stacks named_keys
-    like_compose project_commands)
+    like_compose compose_host project_commands)
   add_script_test(${name} PROGRAM git COMMAND comparisons/advice/${name}.py ${SWARMPLAN})
 endforeach()
 add_random_test(agreement 40 1000 comparisons/advice/agreement.py)

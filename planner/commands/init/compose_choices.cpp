@@ -19,7 +19,6 @@
 #include "planner/input/stackfile/recovery_time.hpp"
 #include "planner/output/file_edits/data_pins.hpp"
 #include "planner/output/file_edits/draft_steps.hpp"
-#include "planner/rules/services/service_constraints.hpp"
 
 namespace planner::init {
 namespace {
@@ -128,21 +127,6 @@ void add_needs_of_stores(const rules::Facts& facts, const std::set<std::string>&
       lines[service.name] +=
           fmt::format("healthcheck = {{ start_period = \"{}\" }}  # otherwise Swarm kills a recovery after {:g} s\n",
                       stackfile::kStartPeriodOfStore, *seconds);
-  }
-}
-
-void keep_with_data_on_managers(const rules::Facts& facts, ServiceLines& lines) {
-  const std::vector<model::Service>& services = facts.cluster.services;
-  const auto needs_manager = [&](std::size_t user) {
-    return rules::held_to_role(services[user], "manager") != nullptr;
-  };
-  for (const file_edits::DataSet& users : file_edits::sets_of_data(file_edits::WrittenInput(facts))) {
-    const auto held = std::ranges::find_if(users, needs_manager);
-    if (held == users.end()) continue;
-    for (const std::size_t user : users)
-      if (std::ranges::count(services[user].on, model::Role::manager) == 0)
-        lines[services[user].name] += fmt::format("on = [\"manager\"]  # shares data with {}, which needs a manager\n",
-                                                  text::visible_text(services[*held].name));
   }
 }
 

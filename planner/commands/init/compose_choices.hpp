@@ -37,9 +37,6 @@ using NodesOfServices = std::map<std::string, std::string>;
 void add_needs_of_stores(const rules::Facts& facts, const std::set<std::string>& mounted_elsewhere, ServiceLines& lines,
                          ServiceMounts& mounts);
 
-/// Services run on workers by default. Those that share local data with a service on the managers must follow it.
-void keep_with_data_on_managers(const rules::Facts& facts, ServiceLines& lines);
-
 struct WrittenPins {
   std::string labels;  // the table [cluster.labels]
   std::string note;    // for the user

@@ -8,6 +8,7 @@
 
 #include "planner/base/docker/node_match.hpp"
 #include "planner/base/model/edit_topology.hpp"
+#include "planner/base/model/placeholder_hosts.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/commands/pipeline/assumed_nodes.hpp"
 #include "planner/input/layout/place_names.hpp"
@@ -18,32 +19,15 @@
 namespace planner::init {
 namespace {
 
-constexpr const char* kActiveManagers = R"([defaults.managers]
-availability = "active"  # the managers run tasks too
-
-)";
-
 constexpr const char* kNewNetwork = R"([network]
 # Overlay networks are cut from this range. It must not overlap the network of your machines, and cannot change later.
 address_pool = "10.77.0.0/16"
 
 )";
 
-constexpr const char* kThreeZones =
-    R"(# These three zones of the region fra are examples. `managers` and `workers` count nodes, which are named
-# fra-a-manager-1, fra-a-worker-1 and so on. List machines that exist by their names:
-# nodes = [{ hostname = "mgr-1", role = "manager", address = "10.0.1.11" }]
-[fra.a]
-managers = 1
-workers = 1
-
-[fra.b]
-managers = 1
-workers = 1
-
-[fra.c]
-managers = 1
-workers = 1
+constexpr const char* kHeadOfThreeZones =
+    R"(# The region fra and its zones are examples. Replace each placeholder with the host name of one of your machines,
+# and add its private address, as in { hostname = "node-1", role = "manager", address = "10.0.1.11" }.
 )";
 
 constexpr const char* kHeadOfExampleNodes =
@@ -63,17 +47,20 @@ std::string node_line(const std::string& name, const model::Pool& pool) {
 /// Each pair has a host name and the properties of that node.
 using ExampleNodes = std::vector<std::pair<std::string, model::Pool>>;
 
-/// The names are valid in a spec, and the number of managers is odd.
-ExampleNodes nodes_of(const model::Topology& topology) {
+/// A node is a placeholder unless a constraint gives it a name that is valid in a spec. The number of managers is odd.
+ExampleNodes nodes_of(const model::Cluster& cluster) {
+  const model::Topology& topology = cluster.topology;
   ExampleNodes nodes;
   std::map<model::Role, std::size_t> counts;
   for (const model::Node& node : topology.nodes) {
     const model::Pool& pool = topology.pools[node.pool];
-    const std::string numbered = fmt::format("example-{}-{}", model::name_of(pool.role), ++counts[pool.role]);
-    nodes.emplace_back(layout::kHostName.accepts(node.id) ? node.id : numbered, pool);
+    const std::string numbered =
+        model::placeholder_host(fmt::format("{}-{}", model::name_of(pool.role), ++counts[pool.role]));
+    const bool is_named = std::ranges::count(cluster.named_hosts, node.id) > 0 && layout::kHostName.accepts(node.id);
+    nodes.emplace_back(is_named ? node.id : numbered, pool);
   }
   if (counts[model::Role::manager] % 2 == 0)
-    nodes.emplace_back("example-manager", model::Pool()).second.role = model::Role::manager;
+    nodes.emplace_back(model::placeholder_host("manager"), model::Pool()).second.role = model::Role::manager;
   return nodes;
 }
 
@@ -111,29 +98,32 @@ NodesText zone_with(const ExampleNodes& nodes) {
       has_place_label = has_place_label || text::is_listed(key, " group rack region role zone ");
   }
   return {has_place_label ? "place_labels = false  # the stacks use their own labels for locations or roles\n" : "",
-          fmt::format("{}{}nodes = [\n{}]\n", kActiveManagers, kHeadOfExampleNodes, lines)};
+          fmt::format("{}nodes = [\n{}]\n", kHeadOfExampleNodes, lines)};
 }
 
 }  // namespace
 
 NodesText in_new_swarm(NodesText nodes) {
   nodes.cluster_keys += "# engine = \"28.5\"  # the lowest version of Docker Engine in the Swarm\n";
-  nodes.tables.insert(nodes.tables.starts_with(kActiveManagers) ? std::string_view(kActiveManagers).size() : 0,
-                      kNewNetwork);
+  nodes.tables.insert(0, kNewNetwork);
   return nodes;
 }
 
-NodesText nodes_of_new_swarm(bool needs_active_managers) {
-  return in_new_swarm({"", fmt::format("{}{}", needs_active_managers ? kActiveManagers : "", kThreeZones)});
+NodesText nodes_of_new_swarm(const std::string& first_host) {
+  const model::Pool manager{.role = model::Role::manager};
+  const auto zone = [&](char name, const std::string& host) {
+    return fmt::format("[fra.{}]\nnodes = [\n{}]\n\n", name, node_line(host, manager));
+  };
+  return in_new_swarm({"", kHeadOfThreeZones +
+                               zone('a', first_host.empty() ? model::placeholder_host("1") : first_host) +
+                               zone('b', model::placeholder_host("2")) + zone('c', model::placeholder_host("3"))});
 }
 
-NodesText plain_nodes() {
-  return {"", fmt::format("{}{}managers = 3\nworkers = 3\n", kActiveManagers, kHeadOfExampleNodes)};
-}
+NodesText plain_nodes() { return {"", fmt::format("{}managers = 3\nworkers = 3\n", kHeadOfExampleNodes)}; }
 
 NodesText nodes_for_services(model::Cluster cluster) {
   pipeline::assume_nodes(cluster);
-  ExampleNodes nodes = nodes_of(cluster.topology);
+  ExampleNodes nodes = nodes_of(cluster);
   add_spread_labels(cluster.services, nodes);
   add_generic_resources(cluster.services, nodes);
   NodesText text = zone_with(nodes);

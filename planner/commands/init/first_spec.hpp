@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "planner/commands/init/compose_host.hpp"
 #include "planner/commands/lint/find_stacks.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 
@@ -18,6 +19,7 @@ struct Project {
   std::string override_file;               // Compose would add this file by itself.
   model::InputFiles inputs;
   const pipeline::Opened* swarm = nullptr;  // the running Swarm, with --live
+  std::optional<ComposeHost> host = {};     // of --from
 };
 
 /// The spec could have these files instead.
