@@ -195,10 +195,11 @@ void tell_alternatives(const std::vector<planner::init::Alternative>& alternativ
 planner::init::ComposeHost host_of(const std::string& from, const planner::init::Project& project) {
   const std::optional<planner::init::ComposeHost> host = planner::init::read_compose_host(from);
   if (!host)
-    throw Error(ExitCode::bad_input,
-                Message("--from {}: is not a host name with an absolute path\n  fix: write what hostname and pwd print in "
-                        "the project's folder on that machine, as in --from shop-1:/srv/shop",
-                        from));
+    throw Error(
+        ExitCode::bad_input,
+        Message("--from {}: is not a host name with an absolute path\n  fix: write what hostname and pwd print in "
+                "the project's folder on that machine, as in --from shop-1:/srv/shop",
+                from));
   if (project.compose_files.empty() && project.found.stacks.empty())
     throw Error(ExitCode::bad_input, Message("--from needs the project's Compose file, and none was found here\n  fix: "
                                              "run swarmplan init in a copy of the project, or name the file with -f"));
@@ -211,7 +212,8 @@ ExitCode init_spec(const InitArguments& arguments, Streams& streams) {
   if (!arguments.files.empty() && planner::pipeline::is_yaml_name(path))
     throw Error(ExitCode::bad_input, Message("{}: would be the name of the new spec\n  fix: write -f before each Compose file", path));
   if (!arguments.from.empty() && arguments.swarm.asked())
-    throw Error(ExitCode::bad_input, Message("--from plans a new Swarm, so it cannot be used with --live or --context"));
+    throw Error(ExitCode::bad_input,
+                Message("--from plans a new Swarm, so it cannot be used with --live or --context"));
   if (!arguments.files.empty()) require_compose_files(arguments.files, streams);
   planner::text::Sources read;
   planner::pipeline::Opened swarm;

@@ -537,7 +537,9 @@ void add_init(Options& options, Arguments& arguments) {
                      "A Compose file or stack file to use; repeatable, and later files override earlier ones. No other "
                      "file is added. By default, the files in the folder of PATH are used",
                      {.excludes = "--recipe"}});
-  options.push_back({"--from", &init.from, "HOST:FOLDER",
+  options.push_back({"--from",
+                     &init.from,
+                     "HOST:FOLDER",
                      "The host name of the machine on which Compose runs the project, and the project's folder there. "
                      "The machine becomes a node, and the stack keeps its volumes and files",
                      {.excludes = "--recipe"}});

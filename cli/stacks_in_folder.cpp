@@ -125,7 +125,9 @@ std::vector<planner::lint::StackFiles> unlisted_stacks(const std::filesystem::pa
     else
       left_out.insert(left_out.end(), stack.files.begin(), stack.files.end());
   }
-  const auto has_image = [](const planner::model::Service& service) { return service.compose_keys && service.compose_keys->tree.find("image") != nullptr; };
+  const auto has_image = [](const planner::model::Service& service) {
+    return service.compose_keys && service.compose_keys->tree.find("image") != nullptr;
+  };
   if (!stacks.empty() && (!listed.empty() || std::ranges::any_of(cluster.services, has_image)))
     refuse_unlisted_stack(spec, stacks.front().files);
   if (!left_out.empty() && !arguments.quiet) tell_of_left_out(left_out, folder, spec, !listed.empty(), streams);

@@ -62,7 +62,8 @@ struct ComposeChange {
   std::string path;         // services.api.restart
   std::string explanation;  // what changed and why; no capital, no full stop
   bool drops_port = false;  // The port was only for a loopback address, and is not published.
-  /// Compose lets only some clients reach this port, and Swarm lets all. The text is the port with the address 0.0.0.0.
+  /// Compose lets only some clients reach this port, and Swarm lets all. The text is the port with the address 0.0.0.0,
+  /// or without an address if the port is dropped.
   std::string opened_port = {};
 };
 

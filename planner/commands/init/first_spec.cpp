@@ -284,9 +284,9 @@ class SpecWriter {
     const std::optional<lint::DeployLine>& line = found_.compose.line;
     std::vector<std::string> env_files{env_file_of_project(project_.compose_files, read_)};
     if (line && !line->up->env_files.empty()) env_files = line->up->env_files;
-    const std::string project = line && !line->stack.empty() ? line->stack
-                                                             : compose_project_name(project_.compose_files, env_files,
-                                                                                    folder, read_);
+    const std::string project = line && !line->stack.empty()
+                                    ? line->stack
+                                    : compose_project_name(project_.compose_files, env_files, folder, read_);
     const pipeline::Assessed assessed = assess_parts(parts_, project_.inputs);
     const std::string name =
         stack_name_for(project.empty() ? "app" : project, assessed.report ? &assessed.report->facts : nullptr);

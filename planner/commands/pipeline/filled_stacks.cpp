@@ -127,7 +127,8 @@ void check_env_file(const deployment::StackSetting& setting, const model::StackI
 void fill_as_written(const model::StackInput& input, const model::FileLookup& read, const model::Variables& shell,
                      UnsetVariables& unset, FilledStack& stack) {
   for (const auto& [name, value] : deployment::values_of(input))
-    if ((!shell.contains(name) || shell.at(name) != value) && !steers_docker(name)) stack.variables.emplace(name, value);
+    if ((!shell.contains(name) || shell.at(name) != value) && !steers_docker(name))
+      stack.variables.emplace(name, value);
   text::Sources texts;
   for (std::size_t i = 0; i < stack.files.size(); ++i) texts[stack.files[i]] = input.texts[i];
   std::optional<stackfile::StackFile> merged = merge_stacks(texts, stack.files, std::nullopt).stack;

@@ -100,8 +100,7 @@ void Conversion::too_large(const yaml::YamlValue& at, std::string_view path, std
 
 void Conversion::error(const yaml::YamlValue& at, std::string_view path, std::string_view message, std::string help) {
   const bool has_dollar = at.text.find("$${") != std::string::npos || (help.empty() && at.text.starts_with("$$"));
-  if (at.where.file <= 0 && has_dollar)
-    help = "to use variables here, write variables = \"deploy\" under [stack]";
+  if (at.where.file <= 0 && has_dollar) help = "to use variables here, write variables = \"deploy\" under [stack]";
   if (errors.size() < kMostTold && has_room(at.where, path.size() + message.size()))
     errors.push_back(
         {.rule = "invalid-compose",

@@ -241,7 +241,8 @@ void convert_for_hosts(Conversion& conversion, yaml::YamlValue root, const model
 
 void convert(Conversion& conversion, yaml::YamlValue root, const model::Cluster& cluster,
              const model::StackSource& stack, model::StackContent& content) {
-  if (!check_services_of_files(conversion, root, cluster, stack) || !merge_spec(conversion, root, cluster, stack)) return;
+  if (!check_services_of_files(conversion, root, cluster, stack) || !merge_spec(conversion, root, cluster, stack))
+    return;
   yaml::YamlValue& services = yaml::mapping_in(root, "services");
   if (!conversion.as_written) choose_by_profile(conversion, services, cluster);
   check_images(conversion, services);
@@ -291,7 +292,7 @@ void check_defined(Conversion& conversion, const yaml::YamlValue& root) {
                          const std::string& service) {
     // The spec need not declare what its services name.
     if (at.where.file <= 0 && !name.empty() && !docker::holds_variable(name) && !docker::is_object_name(name) &&
- !defined(section, name))
+        !defined(section, name))
       conversion.error(yaml::new_text(name, at), fmt::format("services.{}.{}", service, section),
                        fmt::format("Docker refuses the name \"{}\"", docker::literal_of(name)),
                        "use 1 to 64 of A-Z a-z 0-9 - _ ., with a letter or digit first and last");

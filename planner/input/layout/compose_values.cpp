@@ -16,7 +16,8 @@ namespace {
 /// Returns true if the keys of the mapping are names whose values are not mappings, as with labels.
 bool has_plain_names(const docker::KeyBranch* branch) {
   if (branch == nullptr) return false;
-  if (branch->name == "annotations" || branch->name == "storage_opt") return true;  // Swarm lacks these, so the table of keys has no rows below them.
+  if (branch->name == "annotations" || branch->name == "storage_opt")
+    return true;  // Swarm lacks these, so the table of keys has no rows below them.
   const auto any_name = std::ranges::find(branch->below, "*", &docker::KeyBranch::name);
   return any_name != branch->below.end() && (any_name->key->value.shapes & docker::kMap) == 0;
 }

@@ -50,11 +50,11 @@ void report_unknown_service_key(Decoder& decoder, const Item& item, const Path& 
 /// A string stands for a machine only in an array, because `workers = "ten"` names none.
 bool has_shorthand(const Field& field, const toml::node& node, const Path& path) {
   if (node.is_string()) return field.extra.shorthand_text && path.index >= 0 && !node.as_string()->get().empty();
-  return (field.extra.shorthand_integer && node.is_number()) ||
-         (field.extra.shorthand_texts && node.is_array());
+  return (field.extra.shorthand_integer && node.is_number()) || (field.extra.shorthand_texts && node.is_array());
 }
 
-/// A record given as one integer, string or array, such as `workers = 10`. The integer has the limits of the first field.
+/// A record given as one integer, string or array, such as `workers = 10`. The integer has the limits of the first
+/// field.
 void decode_shorthand(Decoder& decoder, const Field& field, const Item& item, void* object, const Path& path) {
   Field scalar = field.extra.record->fields.front();
   scalar.shape = item.value->is_string() ? Shape::text : item.value->is_array() ? Shape::texts : Shape::integer;

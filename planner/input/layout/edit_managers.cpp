@@ -58,7 +58,8 @@ class ManagerEditor {
       : spec_(spec), newline_(spec.find("\r\n") == std::string_view::npos ? "\n" : "\r\n"), written_(spec) {
     for (Entry& entry : toml_text::entries_of(spec)) {
       const KeyPath& path = entry.path;
-      const bool is_listed = path.size() > 2 && path[path.size() - 3] == "nodes" && path[path.size() - 2].starts_with('#');
+      const bool is_listed =
+          path.size() > 2 && path[path.size() - 3] == "nodes" && path[path.size() - 2].starts_with('#');
       if (is_listed && (path.back() == "hostname" || path.back() == "name"))
         hosts_[std::string(value_of(entry).substr(1, value_of(entry).size() - 2))] = {path.begin(), path.end() - 1};
       entries_.emplace(path, std::move(entry));

@@ -17,8 +17,8 @@ struct Bases {
   std::vector<toml::table> tables;  // The farthest base is first.
 };
 
-/// Reads the bases of `spec`, which was read from `file`. If one cannot be read, `spec` gets the errors and is no longer
-/// complete.
+/// Reads the bases of `spec`, which was read from `file`. If one cannot be read, `spec` gets the errors and is no
+/// longer complete.
 Bases read_bases(toml_text::TomlReading& spec, std::string_view file, const model::FileLookup& read);
 
 /// Moves the entries of `later` into `base`. A copy would lose their positions.

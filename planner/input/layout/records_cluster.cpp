@@ -100,24 +100,20 @@ const Field kGoalsFields[] = {
                                         {.record = &kLossRecord}),
     field<&GoalsSpec::application>(
         "application", Shape::integer_map,
-        "Every component of the application works or recovers after such a loss: { zone = 1 }.",
-        kLosses),
+        "Every component of the application works or recovers after such a loss: { zone = 1 }.", kLosses),
     field<&GoalsSpec::max_managers>("max_managers", Shape::integer, "Maximum number of managers.",
                                     {.min = 1, .max = 1e6}),
     field<&GoalsSpec::capacity>("capacity", Shape::integer_map,
-                                "All tasks fit on the remaining nodes after such a loss: { zone = 1 }.",
-                                kLosses),
+                                "All tasks fit on the remaining nodes after such a loss: { zone = 1 }.", kLosses),
     field<&GoalsSpec::commit_latency>("commit_latency", Shape::duration,
                                       "Longest acceptable time to commit a change, with any manager as the leader.",
                                       {.min = 0}),
     field<&GoalsSpec::downtime>("downtime", Shape::duration,
                                 "Longest acceptable expected time without a quorum of managers, per year.", {.min = 0}),
-    field<&GoalsSpec::availability>("availability", Shape::number,
-                                    "Minimum uptime of the application, such as 99.95.",
+    field<&GoalsSpec::availability>("availability", Shape::number, "Minimum uptime of the application, such as 99.95.",
                                     {.unit = "percent", .min = 0, .max = 100}),
     field<&GoalsSpec::edges>("edges", Shape::integer_map,
-                             "Every edge still has a home region after such a loss: { region = 1 }.",
-                             kLosses),
+                             "Every edge still has a home region after such a loss: { region = 1 }.", kLosses),
     field<&GoalsSpec::edge_rtt>("edge_rtt", Shape::duration,
                                 "Longest acceptable round trip between an edge and the home that serves it.",
                                 {.min = 0}),
@@ -305,13 +301,12 @@ const Field kNetworkFields[] = {
                                         "heartbeat. Real engines needed 5; the default leaves a margin.",
                                         {.fallback = "10", .min = 1, .max = 1e6}),
 };
-const Record kNetworkRecord{
-    "network", "Options of `docker swarm init`, tunnels, firewall and load balancers.",
-    R"([network]
+const Record kNetworkRecord{"network", "Options of `docker swarm init`, tunnels, firewall and load balancers.",
+                            R"([network]
 address_pool = "10.77.0.0/16"
 mtu = 1450
 ssh_user = "deploy")",
-    kNetworkFields};
+                            kNetworkFields};
 
 const Field kCheckFields[] = {
     field<&CheckSpec::path>("path", Shape::text, "HTTP path to request. It must answer with status 200.",

@@ -162,20 +162,18 @@ const Field kPlaceFields[] = {
                            {.unit = "bytes", .min = 576, .max = 65535}),
     field<&PlaceSpec::subnet>("subnet", Shape::text, "IP network that holds the `address` of each of its nodes.",
                               {.grammar = &kCidr}),
-    field<&PlaceSpec::cpus>(
-        "cpus", Shape::number, "Processors of each node in this location, unless its pool says otherwise.", kCpus.extra),
+    field<&PlaceSpec::cpus>("cpus", Shape::number,
+                            "Processors of each node in this location, unless its pool says otherwise.", kCpus.extra),
     field<&PlaceSpec::memory>("memory", Shape::size, "The same for memory.", kMemory.extra),
     field<&PlaceSpec::arch>("arch", Shape::text, "The same for the architecture.", kArch.extra),
     field<&PlaceSpec::instance_type>("instance_type", Shape::text, "The same for the kind of machine.",
                                      kInstanceType.extra),
     field<&PlaceSpec::managers>("managers", Shape::record_or_records, "Managers: the members of the Raft group.",
                                 kPools),
-    field<&PlaceSpec::loadbalancer>("loadbalancer", Shape::record_or_records, "Load balancers.",
-                                    kPools),
+    field<&PlaceSpec::loadbalancer>("loadbalancer", Shape::record_or_records, "Load balancers.", kPools),
     field<&PlaceSpec::loadbalancers>("loadbalancers", Shape::record_or_records, "Another spelling of `loadbalancer`.",
                                      kPools),
-    field<&PlaceSpec::workers>("workers", Shape::record_or_records, "Nodes that run services.",
-                               kPools),
+    field<&PlaceSpec::workers>("workers", Shape::record_or_records, "Nodes that run services.", kPools),
     field<&PlaceSpec::services>("services", Shape::record_or_records,
                                 "Hosts that each run the whole stack on their own (decentralized plans and edges).",
                                 kPools),
@@ -197,10 +195,11 @@ const Record kPoolRecord{
     "address stands for one node, as in `workers = [\"alpha\", \"10.0.0.12\"]`.",
     R"([eu.west.d]
 workers = [{ count = 2 }, { count = 1, name = "gpu", generic = { gpu = 1 }, labels = { gpu = "true" } }])",
-    kPoolFields, nullptr, pool_from};
+    kPoolFields,
+    nullptr,
+    pool_from};
 const Record kMachineRecord{
-    "node",
-    "One machine. It may also stand in `[[nodes]]` at the top level, with the keys `region` and `zone`.",
+    "node", "One machine. It may also stand in `[[nodes]]` at the top level, with the keys `region` and `zone`.",
     R"([eu.west.d]
 nodes = [{ hostname = "db-1", role = "worker", address = "10.0.4.11" }])",
     kMachineFields};

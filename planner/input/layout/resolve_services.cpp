@@ -100,7 +100,8 @@ model::ComposeKeys resolve_compose_keys(const Resolver& resolver, const ServiceS
 
 model::Service make_service(Resolver& resolver, const ServiceSpec& spec, const model::StackSource& stack) {
   model::Service service{.name = spec.key, .where = spec.where};
-  if (stack.files.empty() && spec.compose.tree.find("image") == nullptr && !resolver.decoder.damaged.contains(spec.where))
+  if (stack.files.empty() && spec.compose.tree.find("image") == nullptr &&
+      !resolver.decoder.damaged.contains(spec.where))
     resolver.decoder.error("missing-key", spec.where, fmt::format("services.{}: image is missing", spec.key));
   service.compose_keys = std::make_shared<const model::ComposeKeys>(resolve_compose_keys(resolver, spec, stack));
   resolve_scale(resolver, spec, service);

@@ -90,7 +90,7 @@ void add_named_stack(Resolver& resolver, const NamedStackSpec& spec) {
                                          .as_written = !spec.files.empty(),
                                          .optional = spec.optional && spec.optional->value,
                                          .after = values_of(spec.after),
- .objects = spec.objects},
+                                         .objects = spec.objects},
                                         spec.files.empty() ? spec.compose : spec.files, spec.env_file, spec.services);
   if (spec.name_variable) stack.name_variable = spec.name_variable->value;
   if (resolver.spec.stack && !spec.compose.empty()) add_as_configs(resolver, resolver.spec.stack->as_configs, stack);
@@ -143,7 +143,11 @@ void resolve_stacks(Resolver& resolver) {
   const Texts as_configs = own.compose.empty() && std::ranges::any_of(spec.stacks, converts) ? Texts() : own.as_configs;
   if (spec.stacks.empty() || !spec.services.empty() || !own.compose.empty() || !as_configs.empty()) {
     add_stack(resolver,
-              {.name = cluster.name, .where = cluster.where, .of_cluster = true, .after = values_of(own.after), .objects = spec.objects},
+              {.name = cluster.name,
+               .where = cluster.where,
+               .of_cluster = true,
+               .after = values_of(own.after),
+               .objects = spec.objects},
               own.compose, {}, spec.services);
     add_as_configs(resolver, as_configs, cluster.stacks.back());
     cluster.services = resolve_services(resolver, spec.services, cluster.stacks.back());
@@ -155,7 +159,8 @@ void resolve_stacks(Resolver& resolver) {
     const yaml::YamlField& section = spec.objects.entries.front();
     resolver.decoder.error(
         "conflicting-keys", section.where,
-        fmt::format("[{}] belongs to the stack of [services] and [stack] compose, and the spec has neither", section.key),
+        fmt::format("[{}] belongs to the stack of [services] and [stack] compose, and the spec has neither",
+                    section.key),
         fmt::format("write [stacks.NAME.{}] for the stack that uses it", section.key));
   }
   if (spec.stacks.empty()) return check_stack_order(resolver);

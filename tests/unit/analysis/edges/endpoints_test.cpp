@@ -23,7 +23,7 @@ kind = "edge"
 home = ["eu.fra", "eu.west"]
 a = { loadbalancer = 1, services = 1 }
 )" + more,
-                                                       "cluster.toml");
+                                                     "cluster.toml");
   REQUIRE(reading.cluster);
   std::vector<edges::Endpoint> endpoints = edges::endpoints_of(*reading.cluster);
   return endpoints;
@@ -86,7 +86,7 @@ kind = "edge"
 home = ["fra"]
 a = { loadbalancer = 1 }
 )",
-                                "cluster.toml");
+                              "cluster.toml");
   };
   const layout::Reading apex = read("\"cdn.example\" = \"fra\", \"notcdn.example\" = \"fra\"");
   REQUIRE(apex.cluster);

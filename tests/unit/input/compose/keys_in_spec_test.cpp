@@ -225,12 +225,16 @@ TEST_CASE("each short name gives the same stack as its key of Compose, over a co
        "services: {web: {image: 'web:1', environment: {A: a}, deploy: {labels: {a: b}, update_config: {monitor: 60s}, "
        "rollback_config: {monitor: 50s}, restart_policy: {condition: on-failure}, placement: {constraints: "
        "[node.platform.os == linux]}, resources: {limits: {cpus: '1'}, reservations: {cpus: '0.5'}}}}}"}};
-  const std::map<std::string_view, std::string> values{
-      {"env", "{ B = 'b' }"},           {"labels", "{ c = 'd' }"},
-      {"limit", "{ memory = '2GiB' }"}, {"max_per_node", "2"},
-      {"reserve", "{ memory = '1g' }"}, {"restart", "{ delay = '9s' }"},
-      {"rollback", "{ delay = '9s' }"}, {"update", "{ order = 'start-first' }"},
-      {"where", "['node.platform.arch == x86_64']"}, {"memory", "'3g'"}};
+  const std::map<std::string_view, std::string> values{{"env", "{ B = 'b' }"},
+                                                       {"labels", "{ c = 'd' }"},
+                                                       {"limit", "{ memory = '2GiB' }"},
+                                                       {"max_per_node", "2"},
+                                                       {"reserve", "{ memory = '1g' }"},
+                                                       {"restart", "{ delay = '9s' }"},
+                                                       {"rollback", "{ delay = '9s' }"},
+                                                       {"update", "{ order = 'start-first' }"},
+                                                       {"where", "['node.platform.arch == x86_64']"},
+                                                       {"memory", "'3g'"}};
   const std::string spec = kSwarm + "[stack]\ncompose = 'compose.yml'\n[services.web]\n";
   for (const layout::ShortName& each : layout::kShortNames) {
     const Planned planned = plan(fmt::format("{}{} = {}", spec, each.name, values.at(each.name)), files);
@@ -257,7 +261,8 @@ TEST_CASE("the spec replaces a setting of the file that Compose would refuse bes
   CHECK(over("deploy: {mode: replicated-job}", "global = true", "mode") == "global-job");
   CHECK(over("deploy: {replicas: 3}", "scale = 2", "replicas") == "2");
   CHECK(over("deploy: {resources: {limits: {memory: 1g}}}", "mem_limit = '2g'", "resources.limits.memory") == "2048M");
-  CHECK(over("deploy: {restart_policy: {condition: none}}", "restart = 'always'", "restart_policy.condition") == "none");
+  CHECK(over("deploy: {restart_policy: {condition: none}}", "restart = 'always'", "restart_policy.condition") ==
+        "none");
 }
 
 TEST_CASE("under extends, the later spec wins in either spelling, and variables and labels merge by name") {
