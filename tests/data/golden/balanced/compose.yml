@@ -5,7 +5,7 @@ name: web
 services:
   web:
     image: registry.example/web:7
-    restart: unless-stopped
     ports:
-      - "80:8080/tcp"
-      - "443:8443/tcp"
+      - "80:8080"
+      - "443:8443"
+    restart: unless-stopped
