@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "planner/base/docker/read_value.hpp"
+#include "planner/base/docker/rival_keys.hpp"
 #include "planner/base/docker/short_syntax.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
@@ -75,6 +76,20 @@ void set_restart(yaml::YamlValue& service) {
   yaml::set(service, "restart", yaml::new_text(restart, service));
 }
 
+/// Compose refuses a key such as `cpus` beside a mapping `limits` that lacks the same value.
+void gather_resources(yaml::YamlValue& service) {
+  yaml::YamlValue* resources = yaml::value_in(yaml::mapping_in(service, "deploy"), "resources");
+  if (resources == nullptr) return;
+  for (const docker::RivalKey& rival : docker::kRivalKeys) {
+    if (!rival.setting.starts_with("deploy.resources.") || rival.key == "cpu_quota") continue;  // It has another unit.
+    const std::vector<std::string> path = docker::split_template(rival.setting, '.');
+    yaml::YamlValue* amounts = yaml::value_in(*resources, path[2]);
+    if (amounts == nullptr || amounts->find(path[3]) != nullptr) continue;
+    if (std::optional<yaml::YamlValue> value = yaml::take(service, rival.key))
+      yaml::set(*amounts, path[3], std::move(*value));
+  }
+}
+
 /// Without a Swarm, the labels of the spec are those of the containers.
 void move_labels(yaml::YamlValue& service) {
   yaml::YamlValue staying = yaml::take(yaml::mapping_in(service, "deploy"), "labels").value_or(yaml::new_mapping());
@@ -126,6 +141,7 @@ void finish_for_hosts(yaml::YamlValue& root, const model::Cluster& cluster) {
     const bool has_table = spec.is_written_as("deploy.restart_policy", "restart") && keys.find("restart") == nullptr;
     if (has_table || (is_only_in_spec && !spec.written.contains("deploy.restart_policy"))) set_restart(keys);
     if (!spec.written.contains("deploy.labels") || spec.is_written_as("deploy.labels", "labels")) move_labels(keys);
+    gather_resources(keys);
     // Each host runs one container, unless the service says otherwise under `deploy`.
     if (spec.is_written_as("deploy.replicas", "replicas")) yaml::take(yaml::mapping_in(keys, "deploy"), "replicas");
     if (yaml::is_empty(yaml::mapping_in(keys, "deploy"))) yaml::take(keys, "deploy");

@@ -58,7 +58,9 @@ void Settler::unknown(const yaml::YamlField& entry, std::string_view table, cons
 
 void Settler::value(yaml::YamlValue& value, const docker::ComposeKey& key, const std::string& path) {
   constexpr docker::Shapes scalars = docker::kText | docker::kInteger | docker::kNumber | docker::kBoolean;
-  if (conversion_.on_hosts && value.is_scalar() && (key.value.shapes & scalars) != 0) return;  // Compose converts it
+  const bool is_text_in_spec = value.where.file <= 0 && (key.value.shapes & scalars) == docker::kText;
+  if (conversion_.on_hosts && value.is_scalar() && (key.value.shapes & scalars) != 0 && !is_text_in_spec)
+    return;  // Compose converts it
   const auto fits = [&] { return (docker::shapes_of(value, key) & key.value.shapes) != 0 || make_fit(value, key); };
   if (!fits()) conversion_.use_default(value, path);
   if (!fits() && key.value.has(docker::kNoReal) && docker::shapes_of(value, key) == docker::kNumber)

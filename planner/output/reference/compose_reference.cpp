@@ -79,6 +79,7 @@ and networks of one node (macvlan, ipvlan, host) are errors: no engine attaches 
 - The keys of `deploy`, and of its `placement` and `resources`, can also stand directly in the service. Some have a [short name](spec.md#service).
 - Two keys for one setting in one file, such as `env` and `environment`, are an error. Where Compose would refuse the merged service for that reason,
   the spec's key replaces that of the Compose file. For example, `replicas` replaces `mode: global`, and `mem_limit` replaces a memory limit under `deploy`.
+  As in Compose, `restart = "always"` has no effect beside a `restart_policy` of the file. Write `restart = { condition = "any" }` then.
 - In variables, labels, hosts and options, a key with dots is one name: `labels = { traefik.enable = "true" }`.
 - Where a text is meant, a number that TOML would change, such as `1.10`, is an error. Put it in quotes.
 

@@ -99,6 +99,18 @@ def check(case):
             for what, (one, other) in results.items() for name in one | other if one.get(name) != other.get(name)]
 
 
+def check_mixed_forms():
+    """Compose refuses limits in two forms, and a number where it takes a text."""
+    with tempfile.TemporaryDirectory() as name:
+        folder = pathlib.Path(name)
+        (folder / "base.yml").write_text("services: {web: {image: 'web:1', cpus: 0.5, mem_reservation: 64m}}")
+        lines = "limit = { memory = '1G' }\nreserve = { cpus = 1 }\nuser = 1000\ncommand = ['sleep', 5]"
+        service = planned_service(folder, HOSTS, ["base.yml"], lines)
+    assert (service["user"], service["command"]) == ("1000", ["sleep", "5"]), service
+    assert service["deploy"]["resources"] == {"limits": {"cpus": 0.5, "memory": str(2**30)},
+                                              "reservations": {"cpus": 1, "memory": str(2**26)}}, service
+
+
 def all_cases():
     """The schema lists the keys, each with its path in Compose."""
     keys = json.loads(run(".", SWARMPLAN, "schema"))["definitions"]["service"]["properties"]
@@ -113,6 +125,7 @@ def all_cases():
 
 
 def main():
+    check_mixed_forms()
     cases = list(all_cases())
     with multiprocessing.Pool(2) as pool:
         faults = [fault for each in pool.map(check, cases) for fault in each]

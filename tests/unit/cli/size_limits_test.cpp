@@ -121,7 +121,7 @@ TEST_CASE("limits: the estimate of the memory names its largest part") {
                 "for 330 services in 2000 zones, and the limit is 400");
   check_refused(open("[r.a]\nworkers = 4000\nlabels = {" + numbered(999, "k", " = 'v', ") + "k = 'v'}\n"),
                 "4000000 labels");
-  check_refused(open(zones(100) + services(1, "per_zone = 1\ncommand = [" + times(5000, "'a',") + "]")), "settings");
+  check_refused(open(zones(260) + services(1, "per_zone = 1\ncommand = [" + times(2000, "'a',") + "]")), "settings");
   check_refused(open("[network]\nwireguard_port = 1\n" + numbered(1300, "[r", ".a]\nworkers = 1\n")), "tunnels");
   check_refused(open(numbered(5000, "[r.z", "]\nmanagers = 1\n")), "managers in 5000 of 5000 zones");
 }

@@ -35,7 +35,7 @@ TEST_CASE("six realistic specs") {
   // One manager in each zone: losing a zone and a node outside it leaves 1 of 3. No service states its resources.
   CHECK(reported(corpus + "2-aws.toml") == Lines{"7 error survival-goal-missed", "8 error capacity-goal-missed",
                                                  "29 warning application-lost-with-domain api",
-                                                 "29 info registry-login-missing api"});
+                                                 "30 info registry-login-missing api"});
   // Hetzner has 3 of 5 managers.
   CHECK(reported(corpus + "3-hetzner-ovh.toml") ==
         Lines{"5 error impossible-goal", "5 error survival-goal-missed provider.hetzner",

@@ -91,7 +91,7 @@ TEST_CASE("ports of the nodes: in ranges, by protocol, through the mesh alone, a
   const std::string service = "[services.s]\nimage = \"x:1\"\nreplicas = 2\nports = [\"4789:80/udp\"]\n";
   const std::vector<text::Finding> of_spec = only(judge_spec(three_zones + service), rule);
   REQUIRE(of_spec.size() == 1);
-  CHECK(of_spec[0].where.line == 5);
+  CHECK(of_spec[0].where.line == 8);
   const std::string tunnels = "[network]\nwireguard_port = 51820\n" + std::string(three_zones);
   CHECK(on_layout(rule, tunnels, "services: {s: {image: 'x:1', ports: ['51820:80/udp']}}").size() == 1);
   CHECK(ports("'51820:80/udp'").empty());

@@ -89,17 +89,30 @@ class StoredDataWriter {
   std::map<std::string_view, const application::Part*> parts_;
 };
 
-/// Maps the prefix of each stack that may have values of env files to the words of its own files, in lower case.
+void add_words_of(const std::string& text, std::set<std::string>& words) {
+  for (std::string& word : systems::split_at(text::lower_case(text), " \t\r\n\"'[]{},:;=@"))
+    words.insert(std::move(word));
+}
+
+void add_words_of(const yaml::YamlValue& value, std::set<std::string>& words) {
+  add_words_of(value.text, words);
+  for (const yaml::YamlValue& item : value.items) add_words_of(item, words);
+  for (const yaml::YamlField& entry : value.entries) add_words_of(entry.value, words);
+}
+
+/// Maps the prefix of each stack that may have values of env files to the words of its own files and tables, in lower
+/// case.
 std::map<std::string, std::set<std::string>> words_of_stacks(const model::Cluster& cluster) {
   std::map<std::string, std::set<std::string>> words;
   const auto names_env_file = [](const std::string& text) { return text.find("env_file") != std::string::npos; };
   for (const model::StackSource& stack : cluster.stacks) {
     if (!stack.input || (!stack.input->variables && std::ranges::none_of(stack.input->texts, names_env_file))) continue;
     std::set<std::string>& own = words[stack.prefix];
-    for (const std::string& text : stack.input->texts)
-      for (std::string& word : systems::split_at(text::lower_case(text), " \t\r\n\"'[]{},:;=@"))
-        own.insert(std::move(word));
+    for (const std::string& text : stack.input->texts) add_words_of(text, own);
   }
+  for (const model::Service& service : cluster.services)
+    if (service.compose_keys && words.contains(service.stack))
+      add_words_of(service.compose_keys->tree, words[service.stack]);
   return words;
 }
 

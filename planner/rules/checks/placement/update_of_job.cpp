@@ -9,11 +9,13 @@ namespace {
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   for (const model::Service& service : facts.cluster.services) {
-    if (!service.is_job() || (!service.update && !service.rollback)) continue;
+    if (!service.is_job() || !service.compose_keys) continue;
+    const bool has_update = service.compose_keys->written.contains("deploy.update_config");
+    const bool has_rollback = service.compose_keys->written.contains("deploy.rollback_config");
+    if (!has_update && !has_rollback) continue;
     findings.push_back({.severity = text::Severity::warning,
                         .message = {fmt::format("{} is a job and has {}", service.name,
-                                                !service.rollback ? "`update`"
-                                                : !service.update ? "`rollback`"
+                                                !has_rollback ? "`update`" : !has_update ? "`rollback`"
                                                                   : "`update` and `rollback`"),
                                     "no engine updates a job, so swarmplan leaves that out of the stack"},
                         .where = service.where,

@@ -62,7 +62,7 @@ TEST_CASE("a mistake in a split service is reported once, at its own line") {
   REQUIRE(assessed.compose.size() == 1);
   CHECK(assessed.compose[0].rule == "stack-value-refused");
   CHECK(assessed.compose[0].file == "cluster.toml");
-  CHECK(assessed.compose[0].where.line == 8);
+  CHECK(assessed.compose[0].where.line == 9);
 }
 
 TEST_CASE("a service that deploys but can never run is a finding in the spec, and the stack is still printed") {

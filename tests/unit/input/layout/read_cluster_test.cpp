@@ -163,7 +163,7 @@ TEST_CASE("errors in roles, pools and nodes") {
            {"[cluster]\nname = 'shop'\n[f.a]\nworkers = 1\n[services." + std::string(59, 'a') + "]\nimage = 'x'\n",
             "invalid-compose",
             {5, 11},
-            {"64 characters", "at most 63"}},
+            {"shop_aaa", "at most 63"}},
            {"[f.a]\nworkers = { count = 1, labels = { zone = 'x' } }\n", "conflicting-keys", {2, 35}, {"zone"}},
            {"[f.a]\nworkers = { count = 1, labels = { 'a/b' = 'x' } }\n", "invalid-name", {2, 35}, {"a/b"}},
            {"[f.a]\nworkers = { count = 1, labels = { ab = 'x,y' } }\n", "invalid-value", {2, 40}, {"x,y"}},
