@@ -29,7 +29,7 @@ const StackSource* find_stack(const Cluster& cluster, std::string_view name) {
 std::vector<Role> default_roles(const Cluster& cluster, const StackSource* stack) {
   if (stack != nullptr && !stack->on.empty()) return stack->on;
   if (cluster.control == Control::decentralized) return {Role::service};
-  const auto is_worker = [](const Pool& pool) { return pool.role == Role::worker && pool.count > 0; };
+  const auto is_worker = [](const Pool& pool) { return pool.role == Role::worker && (pool.count > 0 || pool.scaling); };
   return {std::ranges::any_of(cluster.topology.pools, is_worker) ? Role::worker : Role::manager};
 }
 

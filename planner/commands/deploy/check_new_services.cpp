@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "planner/base/docker/image_name.hpp"
 #include "planner/commands/deploy/service_data.hpp"
 #include "planner/rules/services/passed_files.hpp"
 
@@ -114,14 +115,21 @@ class NewServiceCheck {
     return true;
   }
 
-  /// Returns true if most services of the smaller stack are in both, and one has the same volume or folder.
+  static bool has_same_repository(const model::Service& one, const model::Service& other) {
+    const auto first = docker::parse_image_name(*one.image), second = docker::parse_image_name(*other.image);
+    return !first || !second || docker::hub_path(*first) == docker::hub_path(*second);
+  }
+
+  /// Returns true if one service has the same volume or folder in both stacks, and if most services are in both.
+  /// Unrelated applications share names such as db, so most of the smaller stack count only with the same images.
   bool is_like(const std::string& other, const RequestedStack& stack) const {
-    std::size_t common = 0;
+    std::size_t common = 0, with_same_image = 0;
     bool has_same_data = false;
     for (const RunningService* running : by_stack_.at(other)) {
       const RequestedService* own = service_with_key(stack, key_in_stack(*running));
       if (own == nullptr) continue;
       ++common;
+      with_same_image += has_same_repository(running->service, own->service) ? 1U : 0U;
       for (const left_data::StoredMount& old : ServiceData(*running, running->service, check_.request).stored.mounts) {
         const std::string& volume = old.source.volume;
         const std::string renamed = volume.starts_with(other + "_") ? stack.name + volume.substr(other.size()) : volume;
@@ -132,7 +140,9 @@ class NewServiceCheck {
         has_same_data = has_same_data || (old.reach != "none" && std::ranges::any_of(own->service.volumes, mounts_it));
       }
     }
-    return has_same_data && 2 * common > std::min(by_stack_.at(other).size(), stack.services.size());
+    const std::size_t running = by_stack_.at(other).size(), requested = stack.services.size();
+    return has_same_data &&
+           (2 * common > std::max(running, requested) || 2 * with_same_image > std::min(running, requested));
   }
 
   void check_renamed(const RequestedStack& stack) const {

@@ -70,7 +70,7 @@ bool mostly_counts_nodes(std::string_view toml) {
 bool may_be_spec(std::string_view text) {
   const auto only_in_specs = [](std::string_view line) {
     if (line.starts_with("[cluster]")) return true;
-    if (line.find("role") != line.npos && line.find("hostname") != line.npos && line.find("\"manager\"") != line.npos)
+    if (assigns(line, {"role"}) && (line.find("\"manager\"") != line.npos || line.find("'manager'") != line.npos))
       return true;
     return assigns(line, {"managers", "loadbalancer", "loadbalancers"});
   };

@@ -53,10 +53,6 @@ std::vector<text::Finding> load_services(model::Cluster& cluster, std::string_vi
   return errors;
 }
 
-bool is_error_of_spec(const text::Finding& error, std::string_view spec) {
-  return error.rule == "invalid-compose" && (error.where.file < 0 || error.file == spec);
-}
-
 /// Returns the errors of a spec together with those in the values of its services, so that one run shows them all.
 std::vector<text::Finding> with_errors_of_services(layout::Reading reading, std::string_view file,
                                                    const model::InputFiles& inputs) {
@@ -65,7 +61,7 @@ std::vector<text::Finding> with_errors_of_services(layout::Reading reading, std:
   std::set<std::pair<int, int>> lines;
   for (const text::Finding& error : errors) lines.emplace(error.where.file, error.where.line);
   for (text::Finding& error : load_services(*reading.unfinished, file, inputs))
-    if (is_error_of_spec(error, file) && !lines.contains({error.where.file, error.where.line}))
+    if (compose::is_error_of_spec(error, file) && !lines.contains({error.where.file, error.where.line}))
       errors.push_back(std::move(error));
   std::ranges::stable_sort(errors, {}, &text::Finding::where);
   return errors;
@@ -196,7 +192,8 @@ Opened open_services(model::Cluster cluster, std::string_view file, const model:
   if (const auto large = std::ranges::find(opened.compose, "too-large", &text::Finding::rule);
       large != opened.compose.end())
     return {std::nullopt, {*large}, {}};
-  if (std::ranges::any_of(opened.compose, [&](const text::Finding& each) { return is_error_of_spec(each, file); }))
+  if (std::ranges::any_of(opened.compose,
+                          [&](const text::Finding& each) { return compose::is_error_of_spec(each, file); }))
     return invalid_spec(*opened.cluster, std::move(opened.compose));
   if (std::optional<text::Finding> refused = refuse_large_cluster(*opened.cluster, file))
     return {std::nullopt, {std::move(*refused)}, {}};

@@ -57,13 +57,16 @@ std::vector<text::Finding> read_given_stacks(model::Cluster& cluster, model::Inp
   return compose::read_compose(cluster, "", inputs);
 }
 
-/// Adds the services that the spec has from its own compose files.
-void add_composed(model::Cluster spec, std::vector<model::Service>& own, std::string_view file,
-                  const model::InputFiles& inputs) {
+/// Adds the services that the spec has from its own compose files. Returns the errors in the tables of the spec.
+std::vector<text::Finding> add_composed(model::Cluster spec, std::vector<model::Service>& own, std::string_view file,
+                                        const model::InputFiles& inputs) {
   spec.services = own;
-  if ((!spec.compose.empty() || spec.lists_stacks()) && compose::read_compose(spec, file, inputs).empty())
+  std::vector<text::Finding> errors = compose::read_compose(spec, file, inputs);
+  if (errors.empty())
     for (const model::Service& service : spec.services)
       if (std::ranges::count(own, service.name, &model::Service::name) == 0) own.push_back({.name = service.name});
+  std::erase_if(errors, [&](const text::Finding& error) { return !compose::is_error_of_spec(error, file); });
+  return errors;
 }
 
 std::set<std::string> names_of(const std::vector<model::Service>& services) {
@@ -229,7 +232,9 @@ Opened open_stacks(std::optional<Opened> layout, std::string_view file, const mo
   if (const model::GivenStack& first = inputs.stacks.front(); !layout || opened.dump)
     cluster.name = first.stack.empty() ? layout::name_from_file(first.name) : first.stack;
   std::vector<model::Service> own = std::exchange(cluster.services, {});
-  if (layout && !opened.dump) add_composed(cluster, own, file, inputs);
+  if (layout && !opened.dump)
+    if (std::vector<text::Finding> errors = add_composed(cluster, own, file, inputs); !errors.empty())
+      return {std::nullopt, std::move(errors), {}};
   if (opened.dump) cluster.quorums.clear();
   cluster.objects = {};
   opened.compose = read_given_stacks(cluster, inputs);

@@ -211,10 +211,17 @@ std::vector<model::Service> services_of(Conversion& conversion, const yaml::Yaml
   return result;
 }
 
-/// Checks the services of the files before the spec adds to them. Returns false if the files lack services.
+/// Checks the services of the files before the spec adds to them. Returns false if services are missing.
 bool check_services_of_files(Conversion& conversion, yaml::YamlValue& root, const model::Cluster& cluster,
                              const model::StackSource& stack) {
   if (stack.files.empty()) return true;
+  if (const yaml::YamlField* included = root.find("include"); included != nullptr && !included->value.items.empty()) {
+    conversion.error({.where = included->where}, "include",
+                     "swarmplan does not follow it, and docker stack deploy refuses a file that has it",
+                     "in this file's folder, run `docker compose config --no-interpolate --no-env-resolution "
+                     "--no-path-resolution >compose.all.yml`, with your -f options before config, and use that file");
+    return false;
+  }
   yaml::YamlValue& services = yaml::mapping_in(root, "services");
   const bool may_have_only_objects = stack.as_written && (!stack.prefix.empty() || cluster.stacks.size() > 1);
   if (services.entries.empty() && !may_have_only_objects) {

@@ -103,7 +103,6 @@ void move_labels(yaml::YamlValue& service) {
 }  // namespace
 
 void settle_for_hosts(Conversion& conversion, yaml::YamlValue& root, const model::Cluster& cluster) {
-  refuse_other_file(conversion, root, "include", "");
   for (yaml::YamlField& service : yaml::mapping_in(root, "services").entries) {
     for (const std::string_view key : {"extends", "label_file"})
       refuse_other_file(conversion, service.value, key, fmt::format("services.{}.", service.key));
@@ -142,8 +141,6 @@ void finish_for_hosts(yaml::YamlValue& root, const model::Cluster& cluster) {
     if (has_table || (is_only_in_spec && !spec.written.contains("deploy.restart_policy"))) set_restart(keys);
     if (!spec.written.contains("deploy.labels") || spec.is_written_as("deploy.labels", "labels")) move_labels(keys);
     gather_resources(keys);
-    // Each host runs one container, unless the service says otherwise under `deploy`.
-    if (spec.is_written_as("deploy.replicas", "replicas")) yaml::take(yaml::mapping_in(keys, "deploy"), "replicas");
     if (yaml::is_empty(yaml::mapping_in(keys, "deploy"))) yaml::take(keys, "deploy");
   }
 }

@@ -28,7 +28,11 @@ std::string identity(std::string_view list, const yaml::YamlValue& item) {
     return field == nullptr ? std::string("\n") : field->value.text + "\n";
   };
   if (!item.is_mapping()) return {};
-  if (list == "ports") return part(item.find("published") != nullptr ? "published" : "target") + part("protocol");
+  if (list == "ports")
+    return part("published") + (item.find("published") != nullptr ? "" : part("target")) + part("protocol");
+  if (const yaml::YamlValue* resource = item.get("discrete_resource_spec");
+      resource != nullptr && resource->get("kind") != nullptr)
+    return resource->get("kind")->text;
   if (list == "volumes") return part("target");
   if (list != "secrets" && list != "configs") return {};
   const std::string target = part(item.find("target") != nullptr ? "target" : "source");

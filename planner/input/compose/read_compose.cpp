@@ -201,4 +201,8 @@ std::vector<text::Finding> read_compose(model::Cluster& cluster, std::string_vie
   return std::move(reader.errors);
 }
 
+bool is_error_of_spec(const text::Finding& error, std::string_view spec) {
+  return error.rule == "invalid-compose" && (error.where.file < 0 || error.file == spec);
+}
+
 }  // namespace planner::compose

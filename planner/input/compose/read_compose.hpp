@@ -15,4 +15,7 @@ namespace planner::compose {
 std::vector<text::Finding> read_compose(model::Cluster& cluster, std::string_view spec,
                                         const model::InputFiles& inputs);
 
+/// Returns true if one of those errors is a wrong value in the spec or its bases, which makes the spec invalid.
+bool is_error_of_spec(const text::Finding& error, std::string_view spec);
+
 }  // namespace planner::compose

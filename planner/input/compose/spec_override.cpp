@@ -44,6 +44,8 @@ void drop_replaced_rivals(yaml::YamlValue& service) {
     else if (key.replaces(setting) && (rival.is_refused_together || setting.value()->where.file < 0))
       setting.remove();
   }
+  const KeyInService test(service, "healthcheck.test"), disable(service, "healthcheck.disable");
+  if (test.replaces(disable)) disable.remove();
 }
 
 /// A service is either global or has replicas.
@@ -66,14 +68,18 @@ bool merge_spec(Conversion& conversion, yaml::YamlValue& root, const model::Clus
   if (cluster.services.empty() && stack.objects.entries.empty()) return true;
   yaml::YamlValue over = stack.objects;
   yaml::YamlValue& services = yaml::mapping_in(over, "services");
-  for (const model::Service& service : cluster.services)
+  for (const model::Service& service : cluster.services) {
     services.entries.push_back({service.name, service.where, service.compose_keys->tree});
+    // The replicas of the spec count the tasks of a Swarm, and not the containers of one host.
+    if (conversion.on_hosts && service.compose_keys->is_written_as("deploy.replicas", "replicas"))
+      KeyInService(services.entries.back().value, "deploy.replicas").remove();
+  }
   if (!convert_to_long_form(conversion, over)) return false;
   merge_compose(root, std::move(over));
   for (const model::Service& service : cluster.services) {
     yaml::YamlValue& merged = yaml::mapping_in(yaml::mapping_in(root, "services"), service.name);
     drop_replaced_rivals(merged);
-    drop_replaced_scale(merged, service);
+    if (!conversion.on_hosts) drop_replaced_scale(merged, service);
   }
   return conversion.errors.empty();
 }

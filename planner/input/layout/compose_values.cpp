@@ -35,7 +35,7 @@ yaml::YamlValue fraction_value(Decoder& decoder, const toml::value<double>& numb
   const bool is_changed = std::ssize(printed) != range_of(number).length || *number == std::floor(*number);
   if (is_changed && takes_text(branch))
     decoder.error("wrong-type", range_of(number),
-                  fmt::format("{}: this is a number, so the service would get the text {}", path.text(), printed),
+                  path.text() + ": this is a number, so the service would not get its digits as they are written",
                   "put it in quotes");
   return yaml::new_plain(std::move(printed));
 }

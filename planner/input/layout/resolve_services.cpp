@@ -85,8 +85,13 @@ void add_own_labels(const Resolver& resolver, const ServiceSpec& spec, yaml::Yam
   if (spec.data) add(model::kDataLabel, spec.data->value, spec.data->where);
   if (spec.optional) add(model::kOptionalLabel, spec.optional->value ? "true" : "false", spec.optional->where);
   if (spec.uses) add(model::kUsesLabel, label_of_uses(resolver, *spec.uses), spec.uses->where);
-  if (!labels.entries.empty())
-    extend_value(yaml::mapping_in(yaml::mapping_in(tree, "deploy"), "labels"), std::move(labels), "labels");
+  const yaml::YamlValue* deploy = tree.get("deploy");
+  const yaml::YamlValue* written = deploy == nullptr ? nullptr : deploy->get("labels");
+  const bool is_refused = (deploy != nullptr && !deploy->is_mapping()) || (written != nullptr && written->is_scalar());
+  if (labels.entries.empty() || is_refused) return;
+  yaml::YamlValue added = yaml::new_mapping({.where = spec.where});
+  yaml::set(yaml::set(added, "deploy", yaml::new_mapping(added)), "labels", std::move(labels));
+  extend_value(tree, std::move(added));
 }
 
 model::ComposeKeys resolve_compose_keys(const Resolver& resolver, const ServiceSpec& spec,

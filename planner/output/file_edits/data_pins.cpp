@@ -9,6 +9,7 @@
 
 #include "planner/analysis/advice/proposals.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
+#include "planner/rules/services/service_constraints.hpp"
 #include "planner/rules/wording/placement_fix.hpp"
 
 namespace planner::file_edits {
@@ -54,7 +55,7 @@ class PinFinder {
     const bool one_on_each = is_member(index) || service.max_per_node.is_given() ||
                              std::ranges::any_of(service.ports, &model::PortMapping::is_host);
     return service.is_global() || service.per_zone || (service.count() > 1 && one_on_each) ||
-           (part != nullptr && part->service.pinned);
+           (part != nullptr && part->service.pinned) || (service.count() == 0 && rules::is_pinned(service));
   }
 
   /// Returns the nodes that suit all users, with the workers first.

@@ -146,7 +146,8 @@ Json compose_form(const docker::KeyBranch& branch) {
   const docker::Shapes shapes = branch.key->value.shapes;
   if (shapes == docker::kAny || branch.key->treatment != docker::Treatment::taken) return Json::object();
   Json json{{"type", Json::array()}};
-  if ((shapes & ~(docker::kList | docker::kMap | docker::kNull)) != 0) json["type"] = {"string", "integer", "number", "boolean"};
+  if ((shapes & ~(docker::kList | docker::kMap | docker::kNull)) != 0)
+    json["type"] = {"string", "integer", "number", "boolean"};
   if ((shapes & docker::kList) != 0) json["type"].push_back("array");
   if ((shapes & docker::kMap) != 0 || branch.key->path.ends_with(".env_file.[]")) json["type"].push_back("object");
   for (const docker::KeyBranch& below : branch.below) {

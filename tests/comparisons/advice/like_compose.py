@@ -191,5 +191,24 @@ class Others(InOwnFolder):
                          {"db-init": "warning", "worker": "info"})
 
 
+class Steps(InOwnFolder):
+    def test_a_pinned_service_without_replicas_needs_no_further_pin(self):
+        compose({"volumes": {"index": {}}}, spec="", web={"ports": ["80:80"]},
+                indexer={"volumes": ["index:/index"], "deploy": {"replicas": 0}})
+        swarmplan("init")
+        swarmplan("plan")
+        self.assertIn("indexer-data", read("cluster.toml"))
+        self.assertNotIn("lacks the data", read("plan/NEXT.md"))
+
+    def test_included_files_give_one_error_with_the_command_that_joins_them(self):
+        compose({"include": ["db.yml"]}, db={"image": None})
+        (error,) = found("invalid-compose")
+        self.assertIn("docker compose config --no-interpolate", error["help"])
+
+    def test_lint_finds_a_spec_that_lists_its_nodes(self):
+        write("prod.toml", "[[nodes]]\nname = 'one'\nrole = 'manager'\n")
+        self.assertEqual(len(found("manager-count-low", ".")), 1)
+
+
 if __name__ == "__main__":
     unittest.main(argv=[sys.argv[0], *sys.argv[2:]])

@@ -15,8 +15,9 @@ std::vector<text::Finding> check(const Facts& facts) {
     if (!has_update && !has_rollback) continue;
     findings.push_back({.severity = text::Severity::warning,
                         .message = {fmt::format("{} is a job and has {}", service.name,
-                                                !has_rollback ? "`update`" : !has_update ? "`rollback`"
-                                                                  : "`update` and `rollback`"),
+                                                !has_rollback ? "`update`"
+                                                : !has_update ? "`rollback`"
+                                                              : "`update` and `rollback`"),
                                     "no engine updates a job, so swarmplan leaves that out of the stack"},
                         .where = service.where,
                         .place = service.name,

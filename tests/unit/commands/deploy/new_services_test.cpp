@@ -34,6 +34,14 @@ TEST_CASE_FIXTURE(DeployCase, "a stack that seems to be renamed is refused") {
   CHECK(refusals() == "");
 }
 
+TEST_CASE_FIXTURE(DeployCase, "another application may have services and volumes with the same names") {
+  start(web());
+  start(database().on("n1"));
+  ask({Service("blog_web", "blog:1"), database_as("blog_db", "blog_data"), Service("blog_mail", "mail:1"),
+       Service("blog_search", "search:1")});
+  CHECK(refusals() == "");
+}
+
 TEST_CASE_FIXTURE(DeployCase, "a renamed service keeps its volume and its node, and does not run twice") {
   start(database().on("n1"));
   ask({database_as("shop_postgres", "shop_data")});

@@ -265,6 +265,29 @@ TEST_CASE("the spec replaces a setting of the file that Compose would refuse bes
         "none");
 }
 
+TEST_CASE("the spec keeps what it does not replace") {
+  const std::string with_file = "[stack]\ncompose = 'c.yml'\n[services.web]\n";
+  const std::vector<text::SourceFile> files{
+      {"c.yml",
+       "services: {web: {image: 'web:1', ports: ['80:80'], healthcheck: {disable: true}, deploy: {replicas: 3, "
+       "resources: {reservations: {generic_resources: [{discrete_resource_spec: {kind: gpu, value: 1}}]}}}}}"}};
+  const Planned planned =
+      plan(kSwarm + with_file + "ports = [80]\nhealthcheck.test = 'true'\nreserve.generic.gpu = 2\n", files);
+  CHECK(planned.at("services.web.ports.0.published") == "80");
+  CHECK(planned.at("services.web.healthcheck.test") == "CMD-SHELL | true");
+  const std::string generic = "services.web.deploy.resources.reservations.generic_resources.";
+  CHECK(planned.at(generic + "0.discrete_resource_spec.value") == "2");
+  for (const std::string line : {"replicas = 2", "global = true", "per_zone = 1"})
+    CHECK(plan(kHosts + with_file + line, files).at("services.web.deploy.replicas") == "3");
+  CHECK(plan(kSwarm + kWeb + "labels = ['a=b']\nuses = []").at("services.web.deploy.labels.a") == "b");
+  CHECK(plan(kSwarm + kWeb + "labels = 'a'\nuses = []").errors.size() == 1);
+}
+
+TEST_CASE("services run on workers that scale from zero") {
+  CHECK(plan("[fra.a]\nmanagers = 1\nworkers = { min = 0, max = 5 }\n" + kWeb)
+            .at("services.web.deploy.placement.constraints") == "node.labels.role == worker");
+}
+
 TEST_CASE("under extends, the later spec wins in either spelling, and variables and labels merge by name") {
   const auto extended = [](const std::string& base, const std::string& line, const std::string& path) {
     return plan("extends = 'base.toml'\n" + kSwarm + "[services.web]\n" + line, {{"base.toml", kWeb + base}})
@@ -296,7 +319,7 @@ TEST_CASE("a dotted key is one name, and a number keeps its digits or is refused
   CHECK(plan(kSwarm + kWeb + "labels = { a.b = '1', 'a.b' = '2' }").at("") ==
         "services.web.labels has the name a.b twice, with and without quotes");
   CHECK(plan(kSwarm + kWeb + "env = { VERSION = 1.10 }").at("") ==
-        "services.web.env.VERSION: this is a number, so the service would get the text 1.1");
+        "services.web.env.VERSION: this is a number, so the service would not get its digits as they are written");
   CHECK(plan(kSwarm + kWeb + "command = ['run', 2.0]").errors.size() == 1);
   CHECK(plan(kSwarm + kWeb + "limit = { cpus = 2.0 }").at("services.web.deploy.resources.limits.cpus") == "2");
 }
