@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "planner/base/docker/image_name.hpp"
 #include "planner/commands/deploy/service_data.hpp"
 #include "planner/rules/services/passed_files.hpp"
 
@@ -115,11 +114,6 @@ class NewServiceCheck {
     return true;
   }
 
-  static bool has_same_repository(const model::Service& one, const model::Service& other) {
-    const auto first = docker::parse_image_name(*one.image), second = docker::parse_image_name(*other.image);
-    return !first || !second || docker::hub_path(*first) == docker::hub_path(*second);
-  }
-
   /// Returns true if one service has the same volume or folder in both stacks, and if most services are in both.
   /// Unrelated applications share names such as db, so most of the smaller stack count only with the same images.
   bool is_like(const std::string& other, const RequestedStack& stack) const {
@@ -129,7 +123,7 @@ class NewServiceCheck {
       const RequestedService* own = service_with_key(stack, key_in_stack(*running));
       if (own == nullptr) continue;
       ++common;
-      with_same_image += has_same_repository(running->service, own->service) ? 1U : 0U;
+      with_same_image += has_same_repository(*running->service.image, *own->service.image) ? 1U : 0U;
       for (const left_data::StoredMount& old : ServiceData(*running, running->service, check_.request).stored.mounts) {
         const std::string& volume = old.source.volume;
         const std::string renamed = volume.starts_with(other + "_") ? stack.name + volume.substr(other.size()) : volume;
