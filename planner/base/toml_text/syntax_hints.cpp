@@ -231,6 +231,28 @@ std::optional<text::Mistake> mistyped_number(std::string_view toml, std::size_t 
                        "write " + number};
 }
 
+// Reports values with commas between them and no brackets around them. 1,5 and 1,000 are meant as one number.
+std::optional<text::Mistake> list_without_brackets(const TokenScan& scan) {
+  const std::size_t equals = past_blanks(scan.text, scan.key.end);
+  if (!scan.open.empty() || scan.key.begin < scan.statement || peek(scan.text, equals) != '=') return std::nullopt;
+  const std::size_t begin = past_blanks(scan.text, equals + 1);
+  std::string_view typed = scan.text.substr(begin, scan.text.find_first_of("#\r\n", begin) - begin);
+  typed = typed.substr(0, typed.find_last_not_of(" \t") + 1);
+  if (typed.find(',') == std::string_view::npos || typed.find_first_of("=[]{}") != std::string_view::npos ||
+      fits_pattern("[0-9],[0-9]*|[0-9][0-9],[0-9]*|[0-9][0-9][0-9],[0-9]*", std::string(typed)))
+    return std::nullopt;
+  std::string items;
+  for (std::size_t from = 0; from <= typed.size();) {
+    const std::size_t comma = std::min(typed.find(',', from), typed.size());
+    const std::string_view item = typed.substr(0, comma).substr(past_blanks(typed, from));
+    const bool is_value = parse_toml(fmt::format("a = {}", item)).has_value();
+    if (!is_value && (item.empty() || item.find_first_of(" \t\"'\\") != std::string_view::npos)) return std::nullopt;
+    items += fmt::format("{0}{1}{2}{1}", from == 0 ? "" : ", ", is_value ? "" : "\"", item);
+    from = comma + 1;
+  }
+  return text::Mistake{begin, typed.size(), "several values need brackets", fmt::format("write [{}]", items)};
+}
+
 // Returns whether the line begins with `name =` or with a header.
 bool begins_statement(std::string_view toml, std::size_t line) {
   const std::size_t first = past_blanks(toml, line);
@@ -266,6 +288,7 @@ text::Mistake explain_syntax_error(const Notation& notation, std::size_t at, std
   if (std::optional<text::Mistake> it = open_list(scan, at)) return *it;
   if (std::optional<text::Mistake> it = odd_character(toml, at)) return *it;
   if (std::optional<text::Mistake> it = mistyped_number(toml, at)) return *it;
+  if (std::optional<text::Mistake> it = list_without_brackets(scan)) return *it;
   if ((context_after(scan) & (kAfterEquals | kBeforeItem)) != 0 && end_of_bare_value(toml, at) > at) scan_next(scan);
   if (std::optional<text::Mistake> it = word_mistake(notation, scan, description)) return *it;
   return hinted(notation, scan, context_after(scan), past_blanks(toml, std::max(at, scan.token.end)));

@@ -112,7 +112,9 @@ void check_placement(Conversion& conversion, yaml::YamlValue& placement, const s
       if (!docker::holds_variable(item.text) && !docker::parse_constraint(docker::literal_of(item.text)))
         conversion.error(item, path + ".constraints",
                          fmt::format("\"{}\" is not a constraint that Swarm can read", item.text),
-                         "write KEY == VALUE or KEY != VALUE; a single = is not an operator");
+                         item.where.file <= 0 && item.text.find('=') == std::string::npos
+                             ? "write KEY == VALUE or KEY != VALUE. For locations, use the key `regions` instead"
+                             : "write KEY == VALUE or KEY != VALUE; a single = is not an operator");
   if (yaml::YamlValue* preferences = yaml::value_in(placement, "preferences"))
     std::erase_if(preferences->items, [&](const yaml::YamlValue& item) {
       constexpr std::string_view prefix = "node.labels.";

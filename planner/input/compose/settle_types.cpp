@@ -35,6 +35,19 @@ bool make_fit(yaml::YamlValue& value, const docker::ComposeKey& key) {
   return true;
 }
 
+/// TOML reads [secrets.tls.key] as a secret tls that has a table key. Returns an empty string for any other mistake.
+std::string quoted_header(const yaml::YamlField& entry, std::string_view table, std::string path) {
+  const std::size_t dot = table.find('.');
+  if (entry.where.file > 0 || !entry.value.is_mapping() || dot == std::string_view::npos || table.substr(dot) != ".*")
+    return "";
+  for (const yaml::YamlValue* value = &entry.value; !value->entries.empty(); value = &value->entries.front().value) {
+    const yaml::YamlField& inner = value->entries.front();
+    if (!inner.value.is_mapping() || docker::find_compose_key(table, inner.key) != nullptr) break;
+    path += "." + inner.key;
+  }
+  return fmt::format("a name with a dot needs quotes, as in [{}.\"{}\"]", path.substr(0, dot), path.substr(dot + 1));
+}
+
 class Settler {
  public:
   explicit Settler(Conversion& conversion) : conversion_(conversion) {}
@@ -49,11 +62,14 @@ class Settler {
 
 void Settler::unknown(const yaml::YamlField& entry, std::string_view table, const std::string& path) {
   const std::string around = path.substr(0, path.size() - std::min(path.size(), entry.key.size() + 1));
-  const std::string cure = docker::cure_of_unknown_key({table, around}, entry.key, entry.value);
+  std::string cure = docker::cure_of_unknown_key({table, around}, entry.key, entry.value);
+  if (cure.empty()) cure = quoted_header(entry, table, path);
+  if (cure.empty())
+    cure = "look up the setting in `swarmplan schema compose`, and remove the key only if there is none";
   yaml::YamlValue at = entry.value;
   at.where = entry.where;
   conversion_.error(at, path, fmt::format("{} does not know this key and refuses the file", conversion_.reader()),
-                    cure.empty() ? "remove it" : cure);
+                    cure);
 }
 
 void Settler::value(yaml::YamlValue& value, const docker::ComposeKey& key, const std::string& path) {

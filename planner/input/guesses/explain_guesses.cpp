@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <optional>
 #include <set>
 
 #include "planner/base/text/word_list.hpp"
+#include "planner/input/guesses/related_keys.hpp"
 #include "planner/input/guesses/replacements.hpp"
 #include "planner/input/layout/decode_places.hpp"
 #include "planner/input/layout/records.hpp"
@@ -23,19 +25,43 @@ const Field* field_named(const Record& record, std::string_view key) {
   return found == record.fields.end() ? record.rest : &*found;
 }
 
-/// Returns the table that is about the same thing as an unknown key, or null. It only chooses the example.
-const Record* topic_of(const Record& record, std::string_view key) {
-  const std::array<std::pair<const Record*, std::string_view>, 5> topics{{
-      {&layout::kMachineRecord, " host hosts machine machines node nodes server servers "},
-      {&layout::kPoolRecord, " gpu gpus gpu_nodes gpu_workers node_pools pool pools "},
-      {&layout::kServiceRecord, " app apps service "},
-      {field_named(layout::kSpecRecord, "network")->extra.record, " ssh "},
-      {&layout::kPlaceRecord, " azs region regions zone zones "},
+/// A table that is about the same thing as some unknown keys.
+struct Topic {
+  const Record* record = nullptr;
+  std::string_view keys;
+  std::string_view advice;
+};
+
+std::optional<Topic> topic_of(const Record& record, const Item& unknown) {
+  const std::array<Topic, 5> topics{{
+      {&layout::kServiceRecord, " app apps service ", "write one table [services.NAME] for each service"},
+      {&layout::kMachineRecord, " host hosts machine machines node nodes server servers ",
+       "list the machines in the zones where they are"},
+      {&layout::kPoolRecord, " gpu gpus gpu_nodes gpu_workers node_pools pool pools ",
+       "list the pools under their role, in each zone"},
+      {field_named(layout::kSpecRecord, "network")->extra.record, " ssh ", "write the settings of SSH under [network]"},
+      {&layout::kPlaceRecord, " azs region regions zone zones ",
+       "write one table [REGION.ZONE] for each zone, with the number of nodes in that zone"},
   }};
-  if (&record == &layout::kServiceRecord) return nullptr;
-  for (const auto& [topic, words] : topics)
-    if (text::is_listed(key, words)) return topic;
-  return nullptr;
+  if (&record == &layout::kServiceRecord) return std::nullopt;
+  if (unknown.value->is_table() && unknown.value->as_table()->contains("image")) return topics.front();
+  for (const Topic& topic : topics)
+    if (text::is_listed(unknown.key, topic.keys)) return topic;
+  return std::nullopt;
+}
+
+/// Returns true for a table such as [swarm], most of whose keys [cluster] takes.
+bool stands_for_cluster(const toml::node& node) {
+  if (!node.is_table()) return false;
+  const auto loose = std::ranges::count_if(
+      layout::loose_keys(), [&](const layout::LooseKey& key) { return node.as_table()->contains(key.field->name); });
+  return 2 * loose > std::ssize(*node.as_table());
+}
+
+void replace_fix(text::Finding& finding, std::string help) {
+  finding.message = finding.message.substr(0, finding.message.find("; did you mean"));
+  finding.has_lines = help.find('\n') != std::string::npos;
+  finding.help = std::move(help);
 }
 
 class Examples {
@@ -44,13 +70,13 @@ class Examples {
     for (text::Finding& finding : findings) findings_.emplace(finding.where, &finding);
   }
 
-  void add_to_table(const Record& record, const toml::table& table) {
+  void add_to_table(const Record& record, const toml::table& table, const Record* outer = nullptr) {
     const bool has_places = &record == &layout::kSpecRecord || &record == &layout::kPlaceRecord;
     for (const Item& item : layout::items_of(table)) {
       const Field* field = field_named(record, item.key);
       if (field != nullptr)
         add_to_value(record, *field, *item.value);
-      else if (!add_to_unknown_key(record, table, item) && has_places && item.value->is_table())
+      else if (!add_to_unknown_key({record, outer}, table, item) && has_places && item.value->is_table())
         add_to_table(layout::kPlaceRecord, *item.value->as_table());
     }
   }
@@ -71,41 +97,54 @@ class Examples {
   }
 
   /// Returns false if the key is not reported, as for a place.
-  bool add_to_unknown_key(const Record& record, const toml::table& table, const Item& item) {
+  bool add_to_unknown_key(const Scope& scope, const toml::table& table, const Item& item) {
     const bool is_place = item.value->is_table() && layout::yields_role(*item.value->as_table());
     text::Finding* finding = finding_at(item.where, is_place ? " unknown-key " : " unknown-key invalid-place ");
     if (finding == nullptr) return false;
+    const Record& record = scope.record;
+    const bool is_top = &record == &layout::kSpecRecord;
+    const bool is_open = finding->help.starts_with("look up");  // Any other fix already says what to write.
     if (std::string replacement = replacement_for(record, table, item); !replacement.empty()) {
-      finding->message = finding->message.substr(0, finding->message.find("; did you mean"));
-      finding->help = std::move(replacement);
-      finding->has_lines = true;
-    } else if (const Record* topic = topic_of(record, item.key)) {
-      add_example(*finding, *topic);
-    } else if (finding->help.starts_with("remove it")) {  // Any other fix already says what to write.
-      if (&record != &layout::kSpecRecord)
-        add_example(*finding, record);
-      else if (item.value->is_table() || layout::is_role_key(item.key))
-        add_example(*finding, layout::kPlaceRecord);
+      replace_fix(*finding, std::move(replacement));
+    } else if (const std::optional<Topic> topic = topic_of(record, item)) {
+      if (is_open && (scope.takes_loose_keys() || &record == &layout::kPlaceRecord))
+        finding->help = std::string(topic->advice);
+      add_example(*finding, *topic->record);
+    } else if (is_open && is_top && stands_for_cluster(*item.value)) {
+      finding->help = "write its keys under [cluster]";
+    } else if (std::string related = related_keys(scope, item, !is_open); !related.empty()) {
+      replace_fix(*finding, std::move(related));
+    } else if (is_open && (!is_top || item.value->is_table())) {
+      add_example(*finding, is_top ? layout::kPlaceRecord : record);
     }
     return true;
   }
 
+  void add_to_wrong_type(text::Finding& finding, const Record& record, const Field& field, const toml::node& value) {
+    const Record* inner = field.extra.record;
+    if (inner == &layout::kMachineRecord && value.is_table() && value.is_homogeneous(toml::node_type::table))
+      return replace_fix(finding,
+                         list_of_nodes(finding.message.substr(0, finding.message.find(':')), *value.as_table()));
+    finding.help = std::string(field.doc);
+    if (inner != nullptr || record.example.find("\n" + std::string(field.name) + " = ") != std::string_view::npos)
+      add_example(finding, inner != nullptr ? *inner : record);
+  }
+
   void add_to_value(const Record& record, const Field& field, const toml::node& value) {
     const Record* inner = field.extra.record;
-    if (text::Finding* finding = finding_at(layout::range_of(value), " wrong-type ");
-        finding && finding->help.empty()) {
-      finding->help = std::string(field.doc);
-      if (inner != nullptr || record.example.find("\n" + std::string(field.name) + " = ") != std::string_view::npos)
-        add_example(*finding, inner != nullptr ? *inner : record);
-    }
+    if (text::Finding* finding = finding_at(layout::range_of(value), " wrong-type "); finding && finding->help.empty())
+      add_to_wrong_type(*finding, record, field, value);
+    if (text::Finding* finding = finding_at(layout::range_of(value), " invalid-value ");
+        finding && &record == &layout::kServiceRecord && field.name == "on" && !finding->message.ends_with('?'))
+      finding->help = "`on` takes roles. For locations, use the key `regions` instead";
     if (const toml::array* list = value.as_array())
       for (const toml::node& each : *list) add_to_value(record, field, each);
     const toml::table* table = value.as_table();
     if (table == nullptr) return;
-    if (inner != nullptr && field.shape != layout::Shape::record_map) return add_to_table(*inner, *table);
+    if (inner != nullptr && field.shape != layout::Shape::record_map) return add_to_table(*inner, *table, &record);
     for (const Item& each : layout::items_of(*table))
       if (inner != nullptr && each.value->is_table())
-        add_to_table(*inner, *each.value->as_table());
+        add_to_table(*inner, *each.value->as_table(), &record);
       else
         add_to_value(record, field, *each.value);
   }

@@ -8,6 +8,7 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/input/layout/place_names.hpp"
 #include "planner/input/layout/records.hpp"
+#include "planner/input/layout/short_forms.hpp"
 
 namespace planner::guesses {
 namespace {
@@ -28,7 +29,7 @@ std::string pool_with_gpus(const toml::table& zone, std::string_view key, int co
 std::string for_service(const toml::table& service, const layout::Item& unknown, int number) {
   if (unknown.key == "port" && number > 0 && !service.contains("ports"))
     return fmt::format(
-        "remove it if only other services use the port. To publish the port, replace it with:\nports = [\"{0}:{0}\"]",
+        "other services reach the port without this key. To publish the port, replace it with:\nports = [\"{0}:{0}\"]",
         number);
   const auto has = [&](std::string_view keys) {
     return std::ranges::any_of(layout::items_of(service),
@@ -53,6 +54,14 @@ std::string replacement_for(const layout::Record& record, const toml::table& tab
   if (is_zone && number > 0 && text::is_listed(unknown.key, " gpu gpus gpu_workers gpu_nodes "))
     return pool_with_gpus(table, unknown.key, number);
   return "";
+}
+
+std::string list_of_nodes(std::string_view path, const toml::table& nodes) {
+  if (path == fmt::format("{}.a.nodes", layout::kMainRegion)) path = "nodes";
+  const layout::Item first = layout::items_of(nodes).front();
+  const bool has_name = first.value->as_table()->contains("hostname") || first.value->as_table()->contains("name");
+  return fmt::format("replace the header of {} with the following, and do the same for each other node:\n[[{}]]{}",
+                     first.key, path, has_name ? "" : fmt::format("\nhostname = \"{}\"", first.key));
 }
 
 }  // namespace planner::guesses

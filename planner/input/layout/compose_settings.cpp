@@ -12,6 +12,7 @@
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/input/layout/compose_values.hpp"
 #include "planner/input/layout/decode_places.hpp"
+#include "planner/input/layout/records.hpp"
 #include "planner/input/layout/short_names.hpp"
 
 namespace planner::layout {
@@ -104,7 +105,22 @@ class ServiceTable {
     const bool is_group = table != nullptr && text::is_listed(dotted_path(path), kGroups);
     if ((!is_group || path.size() == 3) && !claim(dotted_path(path), item, written)) return;
     if (!is_group) return put(item, path, written);
-    for (const Item& each : items_of(*table)) add(each, with_key(path, each.key), with_key(written, each.key));
+    for (const Item& each : items_of(*table))
+      if (!report_own_key(each, path, written)) add(each, with_key(path, each.key), with_key(written, each.key));
+  }
+
+  /// Returns true, with an error, if a group such as `placement` has a key of the service itself, such as `regions`.
+  bool report_own_key(const Item& item, const KeyPath& group, const KeyPath& written) {
+    const auto own = std::ranges::find_if(kServiceRecord.fields, [&](const Field& field) {
+      return field.name == item.key || (!item.key.empty() && field.extra.also == item.key);
+    });
+    if (own == kServiceRecord.fields.end() ||
+        docker::find_compose_key("services.*." + dotted_path(group), item.key) != nullptr)
+      return false;
+    decoder_.error("unknown-key", item.where,
+                   fmt::format("unknown key {} in {}.{}", item.key, path_.text(), dotted_path(written)),
+                   fmt::format("write it as `{}`, directly in the table of the service", own->name));
+    return true;
   }
 
   void put(const Item& item, const KeyPath& path, const KeyPath& written) {

@@ -9,11 +9,15 @@
 #include "planner/base/text/size_limits.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/toml_text/typed_number.hpp"
+#include "planner/input/layout/place_names.hpp"
 #include "planner/input/layout/records.hpp"
 #include "planner/input/layout/short_names.hpp"
 
 namespace planner::layout {
 namespace {
+
+constexpr std::string_view kLookUp =
+    "look up the setting in `swarmplan schema reference`, and remove the key only if there is none. These are ";
 
 text::SourceRange region_range(const toml::source_region& region) {
   text::SourceRange range{static_cast<int>(region.begin.line), static_cast<int>(region.begin.column), 1};
@@ -47,9 +51,10 @@ void report_unknown_service_key(Decoder& decoder, const Item& item, const Path& 
   report_unknown_key(decoder, item, path.text(), known);
 }
 
-/// A string stands for a machine only in an array, because `workers = "ten"` names none.
+/// A host name stands for a machine only in an array, because `workers = "ten"` names none.
 bool has_shorthand(const Field& field, const toml::node& node, const Path& path) {
-  if (node.is_string()) return field.extra.shorthand_text && path.index >= 0 && !node.as_string()->get().empty();
+  if (const std::string text = node.value_or(std::string()); !text.empty())
+    return field.extra.shorthand_text && (path.index >= 0 || is_address(text));
   return (field.extra.shorthand_integer && node.is_number()) || (field.extra.shorthand_texts && node.is_array());
 }
 
@@ -66,6 +71,8 @@ void decode_shorthand(Decoder& decoder, const Field& field, const Item& item, vo
 }
 
 std::string expected(const Field& field) {
+  if (field.extra.shorthand_text)
+    return "a whole number, an IP address, a table, or an array of host names, addresses or tables";
   std::vector<std::string_view> forms;
   if (field.extra.shorthand_integer) forms.push_back("a whole number");
   if (field.extra.shorthand_texts) forms.push_back("an array of strings");
@@ -76,8 +83,12 @@ std::string expected(const Field& field) {
   return fmt::format("{}", fmt::join(forms, " or "));
 }
 
-/// For a failure rate that is written as one number, such as the availability that a provider promises.
+/// For a table that is written as one value, such as a failure rate or the name of a machine.
 std::string form_to_write(const Field& field, const toml::node& value) {
+  if (const std::string host = value.value_or(std::string()); field.extra.shorthand_text && is_host_name(host))
+    return host.find_first_not_of("0123456789.") == std::string::npos
+               ? "write a number without quotes, or a whole IP address"
+               : fmt::format("write a number, or for one machine with this name: {} = [\"{}\"]", field.name, host);
   if (field.name == "stacks")
     return "write [stacks.NAME] for each stack, and below it a line such as files = \"stack.yml\"";
   if (field.extra.record != &kFailureRecord) return "";
@@ -219,8 +230,7 @@ void report_unknown_key(Decoder& decoder, const Item& item, const std::string& t
     return decoder.error("unknown-key", item.where, unknown,
                          fmt::format("for one of several stacks, write [stacks.{}]", item.key));
   decoder.error("unknown-key", item.where, near.empty() ? unknown : fmt::format("{}; did you mean {}?", unknown, near),
-                fmt::format("{}possible here: {}", near.empty() ? "remove it, or use a key that is " : "",
-                            fmt::join(known, ", ")));
+                fmt::format("{}possible here: {}", near.empty() ? kLookUp : "", fmt::join(known, ", ")));
 }
 
 void report_unquoted(Decoder& decoder, const Item& item, const Path& path) {

@@ -181,7 +181,8 @@ class ManagerEditor {
 
   /// Lowers the count of a pool, and removes as many items from the end of its lists of addresses.
   void shrink(const KeyPath& pool, int fewer) {
-    if (is_one_machine(pool)) return drop_item(*find(pool));
+    if (is_one_machine(pool))
+      return find(pool)->form == Entry::Form::item ? drop_item(*find(pool)) : replace(find(pool)->value, "0");
     counted_[pool] -= fewer;
     for (const char* key : {"address", "public"}) {
       const Entry* list = find(path_with(pool, key));
@@ -328,8 +329,9 @@ class ManagerEditor {
       const bool number = added.size() == 1 && added.front().size() == 1;
       write_key(place, number ? count.substr(count.rfind(' ') + 1) : "[" + tables + "]");
     } else if (value_of(*managers).front() != '[') {
-      insert(managers->value.begin, is_number(managers) ? "[{ count = " : "[");
-      insert(managers->value.end, fmt::format("{}, {}]", is_number(managers) ? " }" : "", tables));
+      const bool is_count = is_number(managers) && !is_one_machine(managers->path);
+      insert(managers->value.begin, is_count ? "[{ count = " : "[");
+      insert(managers->value.end, fmt::format("{}, {}]", is_count ? " }" : "", tables));
     } else if (pools.empty()) {
       insert(managers->value.begin + 1, tables);
     } else {

@@ -38,7 +38,8 @@ void decode_top(Decoder& decoder, const Item& item, Spec& spec) {
                     ? fmt::format("{} is neither a section nor a location with nodes", item.key)
                     : fmt::format("unknown section {}; did you mean {}?", item.key, near),
                 fmt::format("{}sections are {}; every other table is a location and holds nodes, such as workers = 3",
-                            near.empty() ? "remove it, or rename it: " : "", fmt::join(sections, ", ")));
+                            near.empty() ? "look up its keys in `swarmplan schema reference`. The " : "",
+                            fmt::join(sections, ", ")));
 }
 
 /// A pool of service hosts has a count or a host name, whereas every entry of a stack's `services` is a table.

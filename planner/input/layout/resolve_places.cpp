@@ -1,15 +1,29 @@
 // The tree of places: their levels and order.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <iterator>
 #include <map>
 
+#include "planner/base/docker/template.hpp"
 #include "planner/base/text/nearest.hpp"
+#include "planner/base/text/word_list.hpp"
 #include "planner/input/layout/decode_places.hpp"
 #include "planner/input/layout/resolve.hpp"
 
 namespace planner::layout {
 namespace {
+
+/// Returns the fix for a place with too many levels, which may be words, as in [regions.eu.zones.a].
+std::string shorter_header(const PlaceSpec& spec, const std::string& id) {
+  std::vector<std::string> names = docker::split_template(id, '.');
+  for (const PlaceSpec* place = &spec; !place->places.empty(); place = &place->places.front())
+    names.push_back(place->places.front().name);
+  std::erase_if(names, [](std::string_view name) { return text::is_listed(name, " azs region regions zone zones "); });
+  if (names.size() == 2 || names.size() == 3)
+    return fmt::format("write only the names of the locations in each header, as in [{}]", fmt::join(names, "."));
+  return "write [REGION.ZONE] or [GROUP.REGION.ZONE], and a rack as [REGION.ZONE.racks.RACK]";
+}
 
 /// Derives the level of a place from its content. Reports a contradiction and returns nullopt.
 std::optional<model::Level> level_of(Resolver& resolver, const PlaceSpec& spec, const std::string& id) {
@@ -40,7 +54,8 @@ std::optional<model::Level> level_of(Resolver& resolver, const PlaceSpec& spec, 
   if (!below) return std::nullopt;  // an empty place was reported by the decoder
   if (*below == model::Level::group) {
     decoder.error("invalid-place", spec.where,
-                  fmt::format("{} is nested too deeply: groups hold regions, regions zones, zones nodes", id));
+                  fmt::format("{} is nested too deeply: groups hold regions, regions zones, zones nodes", id),
+                  shorter_header(spec, id));
     return std::nullopt;
   }
   return *below == model::Level::zone ? model::Level::region : model::Level::group;

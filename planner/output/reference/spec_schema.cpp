@@ -62,6 +62,7 @@ Json one(const layout::Field& field, bool in_array = false) {
     forms.push_back(number(first, "integer"));
   }
   if (field.extra.shorthand_text && in_array) forms.push_back({{"type", "string"}});
+  if (field.extra.shorthand_text && !in_array) forms.push_back({{"type", "string"}, {"pattern", "^[0-9]+\\.|:"}});
   if (field.extra.shorthand_texts) forms.push_back({{"type", "array"}, {"items", {{"type", "string"}}}});
   return any_of(forms);
 }

@@ -1,6 +1,7 @@
 """named_keys.py SWARMPLAN: checks that each key of the spec that a message, a help text or a rule's page names exists.
 
 It reads the texts from the sources, so it also covers messages that no test provokes."""
+import functools
 import json
 import pathlib
 import re
@@ -23,7 +24,7 @@ IN_TABLE = [re.compile(each) for each in (
     rf"{TABLE}(?:\.|:? `?(?={KEY}(?: =|`)|[a-z]+_))(?P<key>{KEY})")]
 ASSIGNED = re.compile(rf"\b(?:[Ww]rite|[Ss]et|[Aa]dd|[Gg]ive|with|as) `?(?P<key>{KEY}) = ")
 # These are no keys, as in "name it under [cluster.labels]".
-PROSE = {"data", "it", "label", "names", "range", "services", "stack", "write"}
+PROSE = {"data", "it", "keys", "label", "names", "range", "services", "stack", "write"}
 WITH_FREE_KEYS = {"availability", "domains", "latency"}  # Their keys are levels, domains and places.
 
 
@@ -33,10 +34,10 @@ def keys_below(schema, seen):
     if not isinstance(schema, dict):
         return set()
     keys = set(schema.get("properties", {})) | keys_below(list(schema.values()), seen)
-    name = schema.get("$ref", "").rpartition("/")[2]
+    name = schema.get("$ref", "").removeprefix("#/definitions/")
     if name and name not in seen:
         seen.add(name)
-        keys |= keys_below(SCHEMA["definitions"][name], seen)
+        keys |= keys_below(functools.reduce(dict.get, name.split("/"), SCHEMA["definitions"]), seen)
     return keys
 
 
@@ -76,7 +77,7 @@ class NamedKeys(unittest.TestCase):
                      "see [network] {} = 1", "add it to [network].{}", "write {} = 1"):
             self.assertEqual(list(wrong_keys(form.format("wireguard_port"))), [], form)
             self.assertTrue(list(wrong_keys(form.format("wireguard"))), form)
-        self.assertTrue(list(wrong_keys("set `wireguard_port` under [cluster]")))
+        self.assertTrue(list(wrong_keys("set `wireguard_port` under [dns]")))
 
     def test_every_key_exists(self):
         paths = [path for folder in ("planner", "cli") for path in (ROOT / folder).rglob("*")

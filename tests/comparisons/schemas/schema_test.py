@@ -32,7 +32,7 @@ BROKEN = {
     "node without a name": "[fra.a]\nnodes = [{ role = 'manager' }]\n",
     "word for a count": "[fra.a]\nworkers = 'ten'\n",
     "bad place name": "[fra.'a b']\nworkers = 1\n",
-    "image that is no text": "[services.web]\nimage = 3\n",  # without one it comes from a compose file
+    "image that is no text": "[services.web]\nimage = ['web']\n",
     "unknown key of Compose": "[services.web]\nimage = 'web:1'\nlogging = { drivr = 'local' }\n",
     "size without a unit": "[fra.a]\nworkers = { count = 1, memory = '512' }\n",
     "bad duration": "[goals]\ndowntime = '1 hour'\n",
@@ -57,6 +57,7 @@ UNUSUAL = [
     "[[nodes]]\nname = 'alpha'\nip = '10.0.0.1'\nrole = 'manager'\nregion = 'eu.west'\nzone = 'a'\n",
     "[name.cpus]\nmanagers = 1\nmemory = '4g'\n[services.web]\nimage = 'web:1'\nregion = 'name'\n",
     "[service.web]\nmanagers = 1\n",
+    "[fra.a]\nmanagers = '10.0.0.2'\n",
     GOOD + "[services.web]\nimage = 'web:1'\nrestart = 'always'\nenvironment = { A = 1 }\nmode = 'global'\n"
     "labels = ['a=b']\nlogging = { driver = 'local' }\nhealthcheck = { disable = true }\n",
     "[goal.node.a]\nmanagers = 1\n",

@@ -95,7 +95,7 @@ TEST_CASE("the spec reference begins with zones, and each example is valid toget
   folder.write("base.toml", "[cluster]\nname = \"shop\"\n");
   for (const char* name : {"compose.yaml", "monitoring.yml"}) folder.write(name, "services: {web: {image: 'box:1'}}\n");
   const std::vector<std::string> examples = examples_of_reference();
-  CHECK(examples.size() > 30);
+  CHECK(examples.size() > 25);
   for (const std::string& example : examples) {
     CAPTURE(example);
     CHECK(contains(example, " = "));

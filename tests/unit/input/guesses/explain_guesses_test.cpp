@@ -60,6 +60,100 @@ TEST_CASE("the fix for a port publishes that port") {
   CHECK(*port.target == 8080);
 }
 
+const std::string kTwoRegions = kZone + "workers = 1\n[us.east.a]\nworkers = 1\n[services.web]\nimage = 'web:1'\n";
+
+/// Returns the fix of the only error, which may also come from the reader of Compose.
+std::string fix_in_services(const std::string& spec) {
+  pipeline::Opened opened = pipeline::open_layout(spec, "cluster.toml", {});
+  opened.errors.insert(opened.errors.end(), opened.compose.begin(), opened.compose.end());
+  INFO(spec);
+  REQUIRE(opened.errors.size() == 1);
+  return opened.errors.front().help;
+}
+
+/// Returns the key that a fix names last, or first below its sentence.
+std::string key_in(const std::string& fix) {
+  const std::size_t line = fix.find("\n`");
+  const std::size_t begin = line == std::string::npos ? fix.rfind('`', fix.rfind('`') - 1) + 1 : line + 2;
+  return fix.substr(begin, fix.find('`', begin) - begin);
+}
+
+std::string header_in(const std::string& fix) { return fix.substr(fix.find('[')) + "\n"; }
+
+TEST_CASE("the fix for a region under another key keeps the service in that region") {
+  for (const std::string key :
+       {"placement.region", "deploy.region", "deploy.placement.regions", "where", "on", "allowed_regions"}) {
+    const std::string fix = fix_in_services(kTwoRegions + key + " = 'eu.west'\n");
+    CHECK(eligible_hosts(valid_spec(kTwoRegions + key_in(fix) + " = 'eu.west'\n")) == "eu-west-a-worker-1;");
+  }
+}
+
+TEST_CASE("the fix for the path of a Compose file makes it the application") {
+  for (const std::string key : {"compose_file", "stack_file", "source"}) {
+    const std::string spec = key_in(fix_for(key + " = 'shop.yml'\n" + kZone)) + " = 'shop.yml'\n" + kZone;
+    model::InputFiles inputs;
+    inputs.read = [](const std::string& path) {
+      return path == "shop.yml" ? model::FileReading{"services: {till: {image: 'till:1'}}\n", ""}
+                                : model::FileReading{{}, "it does not exist"};
+    };
+    CHECK(pipeline::open_layout(spec, "cluster.toml", inputs).cluster.value().services.at(0).name == "till");
+  }
+}
+
+TEST_CASE("a key that shares a word with a known one, and has its kind of value, gets that key") {
+  const auto renamed = [](const std::string& key, const std::string& value) {
+    return valid_spec(kZone + key_in(fix_for(kZone + key + value)) + value);
+  };
+  CHECK(renamed("num_workers", " = 2\n").topology.nodes.size() == 3);
+  CHECK(renamed("worker_type", " = 'm5.large'\n").topology.pools.back().instance_type == "m5.large");
+  CHECK(renamed("ram", " = '2GiB'\n").topology.pools.back().memory == std::int64_t{2} << 30);
+  CHECK(key_in(fix_for(kTwoRegions + "ram = '1G'\n")) == "memory");
+  CHECK(fix_for(kZone + "disk = '20GB'\n").starts_with("look up"));
+}
+
+TEST_CASE("a key of another table is named with its place") {
+  CHECK(fix_for(kZone + "domain = 'shop.example'\n").find("\n`domain`, above the first table") != std::string::npos);
+  valid_spec("domain = 'shop.example'\n" + kZone + "loadbalancer = 1\n");
+  CHECK(fix_for(kZone + "workers = { count = 1, mtu = 1400 }\n").find("\n`mtu`, in the table around") !=
+        std::string::npos);
+  CHECK(fix_for("zones = 3\nmanagers = 3\n").starts_with("write one table [REGION.ZONE] for each zone"));
+}
+
+TEST_CASE("the fix for a header keeps the names in it") {
+  CHECK(valid_spec(header_in(fix_for("[swarm]\nname = 'shop'\n" + kZone)) + "name = 'shop'\n" + kZone).name == "shop");
+  CHECK(nodes_in(valid_spec(header_in(fix_for("[regions.fra.zones.1]\nmanagers = 1\n")) + "managers = 1\n")) ==
+        "fra-1-manager-1 manager fra.1;");
+  for (const std::string name : {"tls.key", "shop.example.crt"}) {
+    const std::string spec = kTwoRegions + "secrets = ['" + name + "']\n";
+    const std::string header = header_in(fix_in_services(kTwoRegions + "[secrets." + name + "]\nexternal = true\n"));
+    CHECK(header == "[secrets.\"" + name + "\"]\n");
+    valid_spec(spec + header + "external = true\n");
+  }
+}
+
+TEST_CASE("the fix for machines by name keeps their names and zones") {
+  const auto nodes_after_fix = [](const std::string& header, const std::string& keys) {
+    const std::string fix = fix_for(header + keys);
+    return nodes_in(valid_spec(fix.substr(fix.find('\n')) + "\n" + keys));
+  };
+  CHECK(nodes_after_fix("[nodes.alpha]\n", "role = 'manager'\nzone = 'fra'\n") == "alpha manager main.fra;");
+  CHECK(nodes_after_fix("[eu.b.nodes.alpha]\n", "role = 'manager'\n") == "alpha manager eu.b;");
+}
+
+TEST_CASE("the fix for hosts without brackets gives one node for each") {
+  for (const std::string hosts : {"10.0.0.1, 10.0.0.2", "\"10.0.0.1\",'10.0.0.2'  # old"})
+    CHECK(nodes_in(valid_spec("[f.a]\nmanagers = " + header_in(fix_for("[f.a]\nmanagers = " + hosts + "\n")))) ==
+          "f-a-manager-1 manager f.a 10.0.0.1;f-a-manager-2 manager f.a 10.0.0.2;");
+  CHECK(nodes_in(valid_spec("[f.a]\nmanagers = " + header_in(fix_for("[f.a]\nmanagers = 'alpha'\n")))) ==
+        "alpha manager f.a;");
+  CHECK(nodes_in(valid_spec("[f.a]\nmanagers = '10.0.0.1'\n")) == "f-a-manager-1 manager f.a 10.0.0.1;");
+  CHECK(fix_for(kZone + "workers = 1,000\n").find('[') == std::string::npos);
+}
+
+TEST_CASE("the fix for extends in a service does not ask for YAML") {
+  CHECK(fix_in_services(kTwoRegions + "extends = 'other'\n") == "replace it with the keys of the other service");
+}
+
 TEST_CASE("any other guess gets the example of its table, which is valid beside a layout") {
   const std::vector<std::pair<std::string, std::string>> cases{
       {"[goals]\nsurvive = ['zone']\n", "survive = { zone = 1 }"},

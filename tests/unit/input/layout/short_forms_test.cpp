@@ -155,11 +155,13 @@ TEST_CASE("a fix that pins a service keeps its own constraints, and does not cop
 TEST_CASE("managers can be added and promoted in every short form") {
   const layout::ManagerEdits add{.places = {{"main.a", {}, {{{"main-a-manager-1"}, {}}}}}};
   const std::string added = "main-a-manager-1 manager main.a;";
-  for (const auto& each : Cases{{"workers = ['w']\n", added + "w worker main.a;"},
-                                {"[cluster]\nmanagers = 0\nworkers = ['w']\n", added + "w worker main.a;"},
-                                {"[a]\nworkers = ['w']\n", added + "w worker main.a;"},
-                                {"managers = ['m']\n", "m manager main.a;" + added},
-                                {"[[nodes]]\nname = 'w'\nrole = 'worker'\n", added + "w worker main.a;"}})
+  for (const auto& each :
+       Cases{{"workers = ['w']\n", added + "w worker main.a;"},
+             {"[cluster]\nmanagers = 0\nworkers = ['w']\n", added + "w worker main.a;"},
+             {"[a]\nworkers = ['w']\n", added + "w worker main.a;"},
+             {"managers = ['m']\n", "m manager main.a;" + added},
+             {"managers = '10.0.0.1'\n", "main-a-manager-1 manager main.a 10.0.0.1;main-a-manager-2 manager main.a;"},
+             {"[[nodes]]\nname = 'w'\nrole = 'worker'\n", added + "w worker main.a;"}})
     CHECK(nodes_in(valid_spec(layout::edit_managers(each.first, add).text)) == each.second);
   const std::string listed = "[[nodes]]\nname = 'w'\nrole = 'worker'\nregion = 'eu.west'\n";
   CHECK(nodes_in(valid_spec(layout::edit_managers(listed, {.promote = {"w"}}).text)) == "w manager eu.west.a;");
@@ -174,6 +176,12 @@ TEST_CASE("a manager that is removed from a list leaves the names and addresses 
   };
   CHECK(without(0) == "main-a-manager-2 manager main.a 10.0.0.2;m manager main.a;");
   CHECK(without(2) == "main-a-manager-1 manager main.a 10.0.0.1;main-a-manager-2 manager main.a 10.0.0.2;");
+
+  layout::PlaceManagers only{"eu.west.b", {{"eu-west-b-manager-1"}}, {}};
+  only.today[0].stays = false;
+  const std::string edited =
+      layout::edit_managers(kZone + "[eu.west.b]\nmanagers = '10.0.0.1'\n", {.places = {only}}).text;
+  CHECK(edited.ends_with("[eu.west.b]\nmanagers = 0\n"));
 }
 
 }  // namespace
