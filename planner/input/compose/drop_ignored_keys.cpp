@@ -45,8 +45,10 @@ bool judge(Conversion& conversion, yaml::YamlField& entry, const docker::Compose
   yaml::YamlValue at = yaml::new_mapping(entry.value);
   at.where = entry.where;
   if (key.outcome == docker::Outcome::refused) {
-    if (key.path == "services.*.extends" && entry.where.file <= 0)  // TOML has no anchors.
-      conversion.error(at, path, said_by_deploy(key.treatment), "replace it with the keys of the other service");
+    if (key.path == "services.*.extends")  // The advice in the table is for YAML.
+      conversion.error(
+          at, path, said_by_deploy(key.treatment),
+          entry.where.file > 0 ? fmt::format("use {}", key.instead) : "replace it with the keys of the other service");
     else
       conversion.error(at, path, explanation_of(key), "remove it, or write it in the form that Swarm has");
     return false;  // the stack is not printed, and later steps see that the key was present
