@@ -91,8 +91,8 @@ std::vector<std::string> with_recipe_files(const std::filesystem::path& folder, 
 /// A command of the project decides its Compose files. Where Compose finds them by itself, the override file is still
 /// open, because it is often for development.
 planner::init::Project found_project(const std::filesystem::path& folder,
-                                     const planner::lint::ServicesByStack& running) {
-  planner::init::Project project{"", stacks_in_folder(folder, planner::lint::SpecSearch{running}), {}, "", {}};
+                                     const planner::lint::SpecSearch& search) {
+  planner::init::Project project{"", stacks_in_folder(folder, search), {}, "", {}};
   const std::optional<planner::lint::DeployLine>& line = project.found.compose.line;
   const std::string first = line ? line->files.front() : compose_files_in(folder).only();
   const std::filesystem::path home = std::filesystem::path(first).parent_path();
@@ -109,12 +109,12 @@ planner::init::Project found_project(const std::filesystem::path& folder,
 
 /// Deploy lines are looked for in the working folder, or in the folder of the first file if that lies outside.
 planner::init::Project chosen_project(const std::filesystem::path& folder, const std::vector<std::string>& files,
-                                      const planner::lint::ServicesByStack& running) {
+                                      planner::lint::SpecSearch search) {
   const std::filesystem::path home = std::filesystem::path(files.front()).parent_path();
   const std::filesystem::path top = seen_from("", files.front()).starts_with("../") ? home : "";
-  std::vector<std::string> chosen;
+  std::vector<std::string>& chosen = search.chosen;
   for (const std::string& file : files) chosen.push_back(seen_from(top, file));
-  planner::init::Project project{name_of_folder(home), stacks_in_folder(top, planner::lint::SpecSearch{running, chosen}), {}, "", {}};
+  planner::init::Project project{name_of_folder(home), stacks_in_folder(top, search), {}, "", {}};
 
   const auto from_spec = [&](const std::string& path) { return seen_from(folder, top / path); };
   planner::lint::FoundStacks& found = project.found;
@@ -133,12 +133,12 @@ planner::init::Project chosen_project(const std::filesystem::path& folder, const
   return project;
 }
 
-planner::init::Project project_in(const std::filesystem::path& folder, const std::vector<std::string>& files,
+planner::init::Project project_in(const std::filesystem::path& folder, const InitArguments& arguments,
                                   planner::text::Sources& read, const planner::pipeline::Opened* swarm) {
-  const planner::lint::ServicesByStack running =
-      swarm == nullptr ? planner::lint::ServicesByStack() : planner::init::running_stacks(*swarm->dump);
+  planner::lint::SpecSearch search{.runs_on_compose = !arguments.from.empty()};
+  if (swarm != nullptr) search.running = planner::init::running_stacks(*swarm->dump);
   planner::init::Project project =
-      files.empty() ? found_project(folder, running) : chosen_project(folder, files, running);
+      arguments.files.empty() ? found_project(folder, search) : chosen_project(folder, arguments.files, search);
   project.swarm = swarm;
   planner::model::InputFiles& inputs = project.inputs = input_files(read);
   const auto whole = [folder](const std::string& path) { return (folder / path).lexically_normal().string(); };
@@ -166,14 +166,31 @@ std::string command_for(const std::vector<std::string>& files, const std::string
   return planner::text::shell_command(words);
 }
 
-/// Only the owner knows which of these commands runs in production.
-[[noreturn]] void ask_for_files(const std::vector<planner::lint::DeployLine>& rivals, const std::string& path,
-                                const InitArguments& arguments, Streams& streams) {
-  tell(streams, "The project starts Compose with different files:\n");
-  for (const planner::lint::DeployLine& line : rivals)
+[[noreturn]] void ask_for_files(std::string_view reason, const std::vector<planner::lint::DeployLine>& lines,
+                                const std::string& path, const InitArguments& arguments, Streams& streams) {
+  tell(streams, "{}:\n", reason);
+  for (const planner::lint::DeployLine& line : lines)
     tell(streams, "    {}  # {}\n", command_for(line.files, path, arguments), line.place());
-  throw Error(ExitCode::bad_input, Message("no spec was written, because it is not known which files you deploy\n"
-                                           "  fix: run the command above that has them"));
+  throw Error(ExitCode::bad_input,
+              Message("no spec was written, because it is not known which files you deploy\n"
+                      "  fix: run the command above that has them, or name others with -f before each file"));
+}
+
+/// Stops where a guess would give a spec for other files, volumes or paths than those in production.
+void require_known_files(const planner::lint::FoundStacks& found, const std::string& path,
+                         const InitArguments& arguments, Streams& streams) {
+  const planner::lint::ComposeStart& start = found.compose;
+  if (!start.line && !start.rivals.empty())
+    ask_for_files("The project starts Compose with different files", start.rivals, path, arguments, streams);
+  if (found.line_of_parts && !start.line)
+    ask_for_files("A deploy command does not show its files. These look like the parts of its stack",
+                  {*found.line_of_parts}, path, arguments, streams);
+  if (start.line && !start.line->up->project_folder.empty() && (found.stacks.empty() || !arguments.from.empty()))
+    throw Error(ExitCode::bad_input,
+                Message("{}: has --project-directory, but a spec takes the name and the relative paths of a project from "
+                        "the folder of its first file\n  fix: move {} into the project directory, write its new path in "
+                        "that command, and run swarmplan init again",
+                        start.line->place(), start.line->files.front()));
 }
 
 /// `init -f` writes one stack, so one of several is changed by hand.
@@ -192,17 +209,20 @@ void tell_alternatives(const std::vector<planner::init::Alternative>& alternativ
       tell(streams, "    under [stacks.{}]: files = {}\n", stack, planner::file_edits::toml_list(files));
 }
 
-planner::init::ComposeHost host_of(const std::string& from, const planner::init::Project& project) {
-  const std::optional<planner::init::ComposeHost> host = planner::init::read_compose_host(from);
+planner::init::ComposeHost host_of(const std::string& from, const planner::init::Project& project,
+                                   const std::filesystem::path& folder) {
+  std::optional<planner::init::ComposeHost> host = planner::init::read_compose_host(from);
   if (!host)
     throw Error(
         ExitCode::bad_input,
         Message("--from {}: is not a host name with an absolute path\n  fix: write what hostname and pwd print in "
-                "the project's folder on that machine, as in --from shop-1:/srv/shop",
+                "that machine's copy of the working folder, as in --from shop-1:/srv/shop",
                 from));
   if (project.compose_files.empty() && project.found.stacks.empty())
     throw Error(ExitCode::bad_input, Message("--from needs the project's Compose file, and none was found here\n  fix: "
                                              "run swarmplan init in a copy of the project, or name the file with -f"));
+  host->working_folder = std::filesystem::current_path().string();
+  host->spec_folder = std::filesystem::absolute(folder / ".").string();
   return *host;
 }
 
@@ -222,10 +242,9 @@ ExitCode init_spec(const InitArguments& arguments, Streams& streams) {
     swarm = planner::pipeline::open_dump(dump, name, input_files(read, {}, arguments.places));
     if (!swarm.cluster) return report_invalid(swarm.errors, {{name, dump}}, streams);
   }
-  planner::init::Project project = project_in(folder, arguments.files, read, swarm.cluster ? &swarm : nullptr);
-  if (const planner::lint::ComposeStart& start = project.found.compose; !start.line && !start.rivals.empty())
-    ask_for_files(start.rivals, path, arguments, streams);
-  if (!arguments.from.empty()) project.host = host_of(arguments.from, project);
+  planner::init::Project project = project_in(folder, arguments, read, swarm.cluster ? &swarm : nullptr);
+  require_known_files(project.found, path, arguments, streams);
+  if (!arguments.from.empty()) project.host = host_of(arguments.from, project, folder);
   const planner::init::FirstSpec spec = planner::init::first_spec(std::move(project));
   if (path == "-") {
     print(streams, spec.text, Look::source);

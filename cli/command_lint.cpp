@@ -181,7 +181,6 @@ struct Reading {
     folders.push_back(path);
     const FilesInFolder found = find_files(path);
     input.unread.insert(input.unread.end(), found.beside.begin(), found.beside.end());
-    std::ranges::move(commands_in_folder(path, found), std::back_inserter(input.commands));
     for (const SkippedPath& file : found.unreadable)
       unreadable_found.push_back({file.path, fmt::format("{}: {}", file.path, file.why)});
     for (const SkippedPath& file : found.left) leave_alone(file.path, file.why);
@@ -192,6 +191,7 @@ struct Reading {
       else
         read(file, input.found);
     }
+    std::ranges::move(commands_in_folder(path, found, sources), std::back_inserter(input.commands));
   }
 };
 

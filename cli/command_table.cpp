@@ -540,7 +540,7 @@ void add_init(Options& options, Arguments& arguments) {
   options.push_back({"--from",
                      &init.from,
                      "HOST:FOLDER",
-                     "The host name of the machine on which Compose runs the project, and the project's folder there. "
+                     "The host name of the machine on which Compose runs the project, and its copy of the working folder. "
                      "The machine becomes a node, and the stack keeps its volumes and files",
                      {.excludes = "--recipe"}});
   options.push_back({"--live", &init.swarm.live, "",

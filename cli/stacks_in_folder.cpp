@@ -153,7 +153,7 @@ std::vector<planner::lint::RuleChoice> excluded_in(const std::filesystem::path& 
 /// `kept` must outlive the result. Only a search for a spec reads an env file outside the folder.
 planner::lint::Repository read_repository(const std::filesystem::path& top, const FilesInFolder& found,
                                           const std::optional<planner::lint::SpecSearch>& for_spec,
-                                          planner::text::Sources& kept) {
+                                          planner::text::Sources& kept, const planner::text::Sources& texts = {}) {
   const std::vector<planner::lint::RuleChoice> excluded = excluded_in(top);
   const auto read = [top, lookup = input_files(kept, {}, {}, bounds_of(for_spec ? "" : top.string())).read](
                         const std::string& name) { return lookup((top / name).lexically_normal().string()); };
@@ -166,7 +166,8 @@ planner::lint::Repository read_repository(const std::filesystem::path& top, cons
       const std::string name = path.lexically_relative(top).string();
       if (planner::lint::is_excluded(excluded, name)) continue;
       if (planner::pipeline::is_yaml_name(path.filename().string()))
-        repository.yaml_files.emplace(name, text_if_readable(path));
+        repository.yaml_files.emplace(name,
+                                      texts.contains(path.string()) ? texts.at(path.string()) : text_if_readable(path));
       else if (paths == &found.beside)
         repository.unread.push_back(name);
     }
@@ -179,10 +180,11 @@ planner::lint::Repository read_repository(const std::filesystem::path& top, cons
 }  // namespace
 
 std::vector<planner::lint::ProjectCommand> commands_in_folder(const std::filesystem::path& folder,
-                                                              const FilesInFolder& found) {
+                                                              const FilesInFolder& found,
+                                                              const planner::text::Sources& texts) {
   planner::text::Sources kept;
   std::vector<planner::lint::ProjectCommand> commands =
-      planner::lint::find_commands(read_repository((folder / ".").lexically_normal(), found, {}, kept));
+      planner::lint::find_commands(read_repository((folder / ".").lexically_normal(), found, {}, kept, texts));
   for (planner::lint::ProjectCommand& command : commands)
     for (std::string& file : command.files) file = (folder / file).lexically_normal().string();
   return commands;

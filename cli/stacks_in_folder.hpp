@@ -12,9 +12,11 @@ namespace cli {
 planner::lint::FoundStacks stacks_in_folder(const std::filesystem::path& folder,
                                             const std::optional<planner::lint::SpecSearch>& for_spec = {});
 
-/// Returns the commands of the project, with paths that begin in the working folder. `found` is the folder's content.
+/// Returns the commands of the project, with paths that begin in the working folder. `found` is the folder's content,
+/// and `texts` has the files that have been read already.
 std::vector<planner::lint::ProjectCommand> commands_in_folder(const std::filesystem::path& folder,
-                                                              const FilesInFolder& found);
+                                                              const FilesInFolder& found,
+                                                              const planner::text::Sources& texts);
 
 /// Returns the stacks of each folder, with paths that begin in the working folder.
 std::vector<std::vector<planner::lint::StackFiles>> stacks_of_folders(const std::vector<std::string>& folders);

@@ -20,6 +20,10 @@ TaskHosts task_hosts_of(const model::Topology& topology) {
   return hosts;
 }
 
+bool chooses_roles(const model::Cluster& cluster) {
+  return std::ranges::any_of(cluster.stacks, [](const model::StackSource& stack) { return !stack.on.empty(); });
+}
+
 std::string why_managers_drain(const TaskHosts& before, const TaskHosts& after) {
   // The default drains all managers, so a spec that keeps one active drains the others on purpose.
   if (!after.has_workers || !after.active_managers.empty()) return "";
@@ -29,7 +33,8 @@ std::string why_managers_drain(const TaskHosts& before, const TaskHosts& after) 
   if (names.empty()) return "";
   return fmt::format(
       "If a spec has a worker, its managers are drained by default, and its services run only on workers. That takes "
-      "all tasks off {}. To keep them there, add this line to [stack]: on = [\"manager\", \"worker\"]",
+      "all tasks off {}. To keep them there, remove availability = \"drain\" if they have it, and add this line to "
+      "[stack]: on = [\"manager\", \"worker\"]",
       text::enumerate(names));
 }
 

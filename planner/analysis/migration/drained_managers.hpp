@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/base/model/topology.hpp"
+#include "planner/base/model/cluster.hpp"
 
 namespace planner::migration {
 
@@ -15,6 +15,9 @@ struct TaskHosts {
 };
 
 TaskHosts task_hosts_of(const model::Topology& topology);
+
+/// Returns true if the spec has `on` under [stack], so that no default decides whether its managers run tasks.
+bool chooses_roles(const model::Cluster& cluster);
 
 /// Returns the cause and the line that prevents it, in whole sentences, if the default of a spec with workers drains
 /// active managers. Otherwise the text is empty.

@@ -50,7 +50,7 @@ class StepList {
     for (const std::size_t host : losing_tasks) add_task_stopping_steps(host);
     result_.approved = workload_.approved();
     result_.resized = resized_hosts(hosts(), from_, to_);
-    if (to_.dump == nullptr)
+    if (to_.dump == nullptr && !chooses_roles(to_.cluster))
       result_.why_drained =
           why_managers_drain(task_hosts_of(from_.cluster.topology), task_hosts_of(to_.cluster.topology));
     result_.notes = notes_on(result_, from_, to_, workload_.known());

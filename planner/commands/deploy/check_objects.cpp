@@ -46,19 +46,21 @@ void check_network(const Check& check, const ObjectChange& network) {
 }
 
 /// Compose leaves such a network on its host, and the volumes of its containers have the names of the stack's.
-void check_local_network(const Check& check, const std::string& name) {
+void check_local_network(const Check& check, const RequestedStack& stack, const std::string& name) {
   if (std::ranges::none_of(check.swarm.networks, [&](const auto& each) { return each.second == name; })) return;
   check.refuse(
       {"",
        fmt::format("{} has a local network named {}, so Docker cannot create the stack's.", check.swarm.manager, name),
        "If Compose runs the project there, stop it when you are ready to switch. This keeps the volumes:\n"
-       "docker compose down",
+       "docker compose -p " +
+           stack.name + " down",
        {}});
 }
 
 void check_object(const Check& check, const RequestedStack& stack, const ObjectChange& object) {
   if (object.requested == nullptr) return;
-  if (object.running == nullptr && object.object().kind == "network") check_local_network(check, object.object().name);
+  if (object.running == nullptr && object.object().kind == "network")
+    check_local_network(check, stack, object.object().name);
   if (object.running == nullptr) return;
   if (object.object().kind == "network") return check_network(check, object);
   const auto differs = [&](const char* keys) {

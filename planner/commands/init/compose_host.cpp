@@ -18,17 +18,6 @@
 namespace planner::init {
 namespace {
 
-/// `path` and `compose_file` begin at the spec. Returns where the path lies on the host, if the two texts show that.
-std::optional<std::string> path_on(const ComposeHost& host, const std::string& compose_file, std::string path) {
-  path = text::path_from("", path) + "/";
-  std::string common = text::folder_of(text::path_from("", compose_file)), way_up;
-  for (; !path.starts_with(common); way_up += "../") {
-    if (common.ends_with("../")) return std::nullopt;
-    common = text::folder_of(file_edits::without_last_slash(common));
-  }
-  return text::path_from(host.folder + "/", way_up + path.substr(common.size()));
-}
-
 /// The short form of a mount has no room for a propagation, or for another colon.
 bool has_short_form(const file_edits::ServiceMount& each) {
   const auto propagates = [](const yaml::YamlField& options) { return options.value.get("propagation") != nullptr; };
@@ -45,7 +34,21 @@ bool needs_path_of_host(const file_edits::WrittenInput& input, std::size_t index
   });
 }
 
+bool may_run_on(const ComposeHost& host, const model::Topology& topology, const model::Service& service) {
+  const auto node = std::ranges::find(topology.nodes, host.name, &model::Node::id);
+  return node != topology.nodes.end() &&
+         std::ranges::count(stackfile::eligible_pools(topology, service, stackfile::swarm_nodes(topology)),
+                            node->pool) > 0;
+}
+
 }  // namespace
+
+std::string ComposeHost::path_of(const std::string& path) const {
+  const std::string whole = text::path_from(spec_folder + "/", path) + "/";
+  std::string common = working_folder == "/" ? "/" : working_folder + "/", way_up;
+  for (; !whole.starts_with(common); way_up += "../") common = text::folder_of(common.substr(0, common.size() - 1));
+  return text::path_from(folder + "/", way_up + whole.substr(common.size()));
+}
 
 std::optional<ComposeHost> read_compose_host(std::string_view text) {
   const std::size_t colon = text.find(":/");
@@ -76,27 +79,35 @@ bool name_node_after(const ComposeHost& host, const rules::Facts& facts, NodesTe
 
 std::vector<std::string> keep_paths_of(const ComposeHost& host, const rules::Facts& facts, SpecParts& parts) {
   const file_edits::WrittenInput input(facts);
-  std::set<std::string> kept, left;
+  std::set<std::string> kept, left, barred;
   for (std::size_t i = 0; i < facts.cluster.services.size(); ++i) {
     const model::Service& service = facts.cluster.services[i];
     for (const file_edits::ServiceMount& each : input.mounts().of_service(i)) {
       if (!each.is_bind || (each.path.starts_with('/') && each.mount->source)) continue;
       const std::string written = each.written.empty() ? each.path : each.written;
-      const std::optional<std::string> path = path_on(host, facts.cluster.compose.front().name, each.path);
-      if (!path || !each.path.starts_with('.') || !each.mount->source || !has_short_form(each)) {
+      if (!each.path.starts_with('.') || !each.mount->source || !has_short_form(each)) {
         left.insert(text::visible_text(written));
         continue;
       }
-      const std::string entry = fmt::format("{}:{}{}", *path, *each.mount->target, *each.mount->read_only ? ":ro" : "");
+      const std::string path = host.path_of(each.path);
+      const std::string entry = fmt::format("{}:{}{}", path, *each.mount->target, *each.mount->read_only ? ":ro" : "");
       parts.mounts[service.name].push_back({docker::escape_dollars(entry), "in place of " + written});
-      kept.insert(text::visible_text(*path));
+      kept.insert(text::visible_text(path));
     }
-    if (needs_path_of_host(input, i) && !service.is_global() && service.constraints.empty() &&
-        !parts.services[service.name].starts_with("where"))
+    if (!needs_path_of_host(input, i) || service.is_global() || parts.services[service.name].starts_with("where"))
+      continue;
+    if (service.constraints.empty() || may_run_on(host, facts.cluster.topology, service))
       parts.services[service.name].insert(
           0, fmt::format("where = \"node.hostname == {}\"  # stays with its files\n", host.name));
+    else
+      barred.insert(text::visible_text(service.name));
   }
   std::vector<std::string> notes;
+  if (!barred.empty())
+    notes.push_back(fmt::format(
+        "These services mount paths of {0}, but their placement constraints keep them off it: {1}. Copy those paths to "
+        "the nodes that may run them.",
+        host.name, text::enumerate({barred.begin(), barred.end()})));
   if (!kept.empty())
     notes.push_back(fmt::format("The stack mounts these paths of {}, so leave them there: {}.", host.name,
                                 text::enumerate({kept.begin(), kept.end()})));
@@ -106,22 +117,37 @@ std::vector<std::string> keep_paths_of(const ComposeHost& host, const rules::Fac
   return notes;
 }
 
-std::vector<std::string> steps_to_fill(const ComposeHost& host, const std::string& stack,
+std::vector<std::string> steps_to_fill(const ComposeHost& host, const std::string& project, const std::string& stack,
                                        const ServiceMounts& new_volumes) {
   std::vector<std::string> lines;
   for (const auto& [service, mounts] : new_volumes) {
     const std::string name = text::shell_word(service);
     lines.push_back(fmt::format(
-        "{} has no named volume, so the stack gets an empty one. To keep the data, run this in {} on {}, just before "
+        "{} has no named volume, so the stack gets an empty one. To keep the data, run this on {}, just before "
         "docker compose down:",
-        name, text::visible_text(host.folder), host.name));
-    lines.push_back("    docker compose stop " + name);
+        name, host.name));
+    lines.push_back(fmt::format("    docker compose -p {} stop {}", project, name));
     for (const NewMount& mount : mounts) {
       const std::size_t colon = mount.entry.find(':');
       lines.push_back(fmt::format(
-          "    docker compose cp {} - | docker run --rm -i -v {}_{}:/new busybox tar -xf - -C /new",
+          "    docker compose -p {} cp {} - | docker run --rm -i -v {}_{}:/new busybox tar -xf - -C /new", project,
           text::shell_word(service + mount.entry.substr(colon) + "/."), stack, mount.entry.substr(0, colon)));
     }
+  }
+  return lines;
+}
+
+std::vector<std::string> steps_to_keep_host_names(const ComposeHost& host, const std::string& project,
+                                                  std::span<const text::Finding> findings) {
+  std::vector<std::string> lines;
+  for (const text::Finding& finding : findings) {
+    if (finding.rule != "rabbitmq-name-changes") continue;
+    lines.push_back(
+        fmt::format("{} keeps its queues and users under the host name of its container. To keep them, run this on {} "
+                    "before docker "
+                    "compose down, and write the result as its hostname in the spec:",
+                    text::visible_text(finding.place), host.name));
+    lines.push_back(fmt::format("    docker compose -p {} exec {} hostname", project, text::shell_word(finding.place)));
   }
   return lines;
 }

@@ -1,6 +1,7 @@
 #pragma once
 // Keeps the stack of `init --from` with the data and the files that Compose has left on one host.
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -12,7 +13,11 @@ namespace planner::init {
 /// Describes where Compose runs the project today.
 struct ComposeHost {
   std::string name;
-  std::string folder;  // This absolute path has the first Compose file, and gives the project its default name.
+  std::string folder;                                 // This absolute path is the host's copy of `working_folder`.
+  std::string working_folder = {}, spec_folder = {};  // These absolute paths are on the machine on which `init` runs.
+
+  /// Returns where a relative path that begins at the spec lies on the host.
+  std::string path_of(const std::string& path) const;
 };
 
 /// Reads "HOST:FOLDER". Returns nullopt unless it has a host name and an absolute path.
@@ -27,8 +32,12 @@ bool name_node_after(const ComposeHost& host, const rules::Facts& facts, NodesTe
 std::vector<std::string> keep_paths_of(const ComposeHost& host, const rules::Facts& facts, SpecParts& parts);
 
 /// Returns the steps that copy the data of services which had no named volume into their `new_volumes`.
-std::vector<std::string> steps_to_fill(const ComposeHost& host, const std::string& stack,
+std::vector<std::string> steps_to_fill(const ComposeHost& host, const std::string& project, const std::string& stack,
                                        const ServiceMounts& new_volumes);
+
+/// Returns the steps for services whose data lies under the host name of their present container.
+std::vector<std::string> steps_to_keep_host_names(const ComposeHost& host, const std::string& project,
+                                                  std::span<const text::Finding> findings);
 
 /// Names the services that still have data in no named volume and no bind mount. The text is empty if there are none.
 std::string note_on_anonymous_data(const rules::Facts& facts);

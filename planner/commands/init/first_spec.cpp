@@ -116,7 +116,7 @@ class SpecWriter {
   void take_files_of_compose() {
     std::vector<std::string>& files = project_.compose_files;
     for (const lint::StackFiles& stack : std::exchange(found_.stacks, {}))
-      if (files.empty() || stack.files.front() == files.front())
+      if (files.empty() || (!found_.compose.line && stack.files.front() == files.front()))
         files = stack.files;
       else
         std::ranges::copy(stack.files,
@@ -279,14 +279,16 @@ class SpecWriter {
       parts_.name = fmt::format("name = \"{}\"  # {}\n", deployed_name_, origin_comment(found_, deployed_name_));
       return;
     }
-    const std::string folder =
-        project_.host ? project_.host->folder.substr(project_.host->folder.rfind('/') + 1) : project_.folder_name;
+    std::string folder = project_.folder_name;
+    if (project_.host) folder = project_.host->path_of(text::folder_of(project_.compose_files.front()));
+    folder.erase(0, folder.rfind('/') + 1);
     const std::optional<lint::DeployLine>& line = found_.compose.line;
     std::vector<std::string> env_files{env_file_of_project(project_.compose_files, read_)};
     if (line && !line->up->env_files.empty()) env_files = line->up->env_files;
     const std::string project = line && !line->stack.empty()
                                     ? line->stack
                                     : compose_project_name(project_.compose_files, env_files, folder, read_);
+    compose_name_ = project;
     const pipeline::Assessed assessed = assess_parts(parts_, project_.inputs);
     const std::string name =
         stack_name_for(project.empty() ? "app" : project, assessed.report ? &assessed.report->facts : nullptr);
@@ -396,7 +398,10 @@ class SpecWriter {
     add_needs_of_stores(facts, warn_of_other_mounts(facts), parts_.services, parts_.mounts);
     add_host_names(facts, mounted.report->findings, parts_.services);
     add_restart_policies(facts, parts_.services);
-    if (project_.host) add_notes(steps_to_fill(*project_.host, facts.cluster.name, parts_.mounts));
+    if (project_.host) {
+      add_notes(steps_to_keep_host_names(*project_.host, compose_name_, mounted.report->findings));
+      add_notes(steps_to_fill(*project_.host, compose_name_, facts.cluster.name, parts_.mounts));
+    }
 
     const pipeline::Assessed loose = assess_parts(parts_, project_.inputs);
     if (!loose.report) return;
@@ -460,6 +465,7 @@ class SpecWriter {
   std::string deployed_name_;             // of a file that is converted although a line deploys it
   std::optional<std::string> env_lines_;  // for the env file that such a line gives to Compose
   std::string name_variable_line_;
+  std::string compose_name_;  // Compose runs the project under this name, which may be too long for a stack.
   SpecParts parts_;
   FirstSpec spec_;
 };

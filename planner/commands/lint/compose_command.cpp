@@ -28,6 +28,8 @@ ComposeCommand read_compose_command(std::span<const std::string> words) {
       command.files.push_back(value);
     } else if (option == "-p" || option == "--project-name") {
       command.project = value;
+    } else if (option == "--project-directory") {
+      command.project_folder = value;
     } else if (option == "--env-file") {
       command.env_files.push_back(value);
     } else if (option == "--profile") {

@@ -7,7 +7,7 @@
 namespace planner::lint {
 
 struct ComposeCommand {
-  std::string verb = {}, project = {};
+  std::string verb = {}, project = {}, project_folder = {};
   /// The paths are as written. An unknown variable among the options may name files, so it counts as one.
   std::vector<std::string> files = {}, env_files = {}, profiles = {};
   bool starts_all = false;  // It is `up` for all services, and leaves them running.

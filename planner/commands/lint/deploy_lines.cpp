@@ -5,6 +5,7 @@
 #include <iterator>
 #include <utility>
 
+#include "planner/base/docker/mentioned_variable.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/ascii.hpp"
@@ -152,7 +153,7 @@ class LineFinder {
     line.script = script;
     line.line = source.number;
     line.section = source.section;
-    if (line.up && !line.files.empty()) locate_env_files(line);
+    if (line.up && !line.files.empty()) locate_options(line);
     for (const auto& [name, value] : source.environment)
       if (!is_up && value == line.stack && !value.empty() && uses_variable(line.files, name)) line.name_variable = name;
     if (!layout::is_cluster_name(line.stack) || (line.is_in_manual() && is_placeholder(line.stack))) line.stack.clear();
@@ -174,14 +175,16 @@ class LineFinder {
   /// Without -f, Compose reads the files of COMPOSE_FILE, or else its default files.
   void add_files_without_option(const model::Variables& environment, const std::vector<std::string>& env_files,
                                 DeployLine& line) const {
-    for (const std::string& folder : paths_.working_folders()) {
-      model::Variables values = values_in(text::path_from(folder, env_files.empty() ? ".env" : env_files.back()));
+    const std::string home = line.up && !line.up->project_folder.empty() ? line.up->project_folder + "/" : "";
+    for (const std::string& working : paths_.working_folders()) {
+      model::Variables values =
+          values_in(text::path_from(working, env_files.empty() ? home + ".env" : env_files.back()));
       const std::string listed =
           environment.contains("COMPOSE_FILE") ? environment.at("COMPOSE_FILE") : values["COMPOSE_FILE"];
       const std::vector<std::string> files =
-          listed.empty() ? paths_.default_files(folder) : docker::split_template(listed, ':');
+          listed.empty() ? paths_.default_files(working + home) : docker::split_template(listed, ':');
       if (files.empty()) continue;
-      std::ranges::copy(files, std::back_inserter(line.files));
+      for (const std::string& file : files) line.files.push_back(listed.empty() ? home + file : file);
       line.has_default_files = listed.empty();
       return;
     }
@@ -189,25 +192,27 @@ class LineFinder {
   }
 
   /// An env file is seldom committed, so its path begins in the folder in which the first Compose file was found.
-  void locate_env_files(DeployLine& line) const {
-    const std::string first = line.up->files.empty() ? "" : text::path_from("", line.up->files.front());
+  void locate_options(DeployLine& line) const {
     const std::string& path = line.files.front();
+    std::string& home = line.up->project_folder;
+    std::string first = line.up->files.empty() ? "" : text::path_from("", line.up->files.front());
+    if (line.has_default_files && !home.empty()) first = text::path_from(home + "/", path.substr(path.rfind('/') + 1));
     const std::string folder =
         !first.empty() && path.ends_with(first) ? path.substr(0, path.size() - first.size()) : text::folder_of(path);
     for (std::string& file : line.up->env_files) file = text::path_from(folder, file);
-    std::erase_if(line.up->env_files, [](const std::string& file) {
-      return file.find_first_of("?~") != std::string::npos || file.starts_with('/');
-    });
+    const auto is_unknown = [](const std::string& each) {
+      return each.find_first_of("?~") != std::string::npos || each.starts_with('/');
+    };
+    std::erase_if(line.up->env_files, is_unknown);
+    if (home.empty()) return;
+    home = text::path_from(folder, is_unknown(home) ? "." : home);  // It is most often $PWD, or its path on a server.
+    if (home == text::path_from(text::folder_of(path), ".")) home.clear();
   }
 
   bool uses_variable(const std::vector<std::string>& files, const std::string& name) const {
-    for (const std::string& file : files)
-      for (const std::string& use : {"$" + name, "${" + name}) {
-        const std::string& text = yaml_files_.at(file);
-        for (std::size_t at = text.find(use); at != std::string::npos; at = text.find(use, at + 1))
-          if (!docker::in_variable(text[at + use.size()])) return docker::is_variable_name(name);
-      }
-    return false;
+    return docker::is_variable_name(name) && std::ranges::any_of(files, [&](const std::string& file) {
+             return docker::mentions_variable(yaml_files_.at(file), name);
+           });
   }
 
   /// Replaces each file that a `config` command has written with the files that it has read.

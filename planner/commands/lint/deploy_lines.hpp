@@ -25,7 +25,8 @@ struct DeployLine {
   bool by_compose = false;                // Compose reads the files.
   bool has_default_files = false;         // Compose finds them by itself.
   std::vector<std::string> outputs = {};  // These files of the repository hold that output.
-  /// It is set for `docker compose up`. The paths of its env files begin in the top folder.
+  /// It is set for `docker compose up`. The paths of its env files begin in the top folder. So does its project folder,
+  /// which is empty if it is that of the first file.
   std::optional<ComposeCommand> up = {};
 
   /// Returns "Makefile:3".

@@ -97,8 +97,10 @@ class StackFinder {
     mark_trees_for_compose();
     for (const Variants& group : group_variants(candidates_)) choose_from(group);
     skip_parts(unread != lines_.end());
+    if (const auto parts = found_.skipped.find(kParts); parts != found_.skipped.end() && unread != lines_.end())
+      found_.line_of_parts = DeployLine{.script = unread->script, .line = unread->line, .files = parts->second};
     const bool deploys_stacks = !found_.stacks.empty() || !second_stacks_.empty() || unread != lines_.end();
-    if (repository_.for_spec && !deploys_stacks) choose_compose_files();
+    if (runs_on_compose() || (repository_.for_spec && !deploys_stacks)) choose_compose_files();
     for (const Variants& files : guessed_) add_guessed(files);
     add_second_stacks();
     std::ranges::sort(found_.stacks, {}, &StackFiles::stack);
@@ -119,14 +121,17 @@ class StackFinder {
     mark_files_for_swarm();
     Variants files;
     for (const StackCandidate& each : candidates_) files.push_back(&each);
-    if (!found_.stacks.empty()) return std::move(found_);
+    found_.skipped.clear();
+    if (!found_.stacks.empty() && !runs_on_compose()) return std::move(found_);
     if (!up_lines_.empty()) found_.compose.line = with_agreed_options(up_lines_);
     const bool is_for_compose = !up_lines_.empty() && chosen.size() > 1 && !has_running_stacks();
-    if (!is_for_compose && std::ranges::any_of(files, &StackCandidate::for_swarm)) add_guessed(files);
+    if (!is_for_compose && !runs_on_compose() && std::ranges::any_of(files, &StackCandidate::for_swarm))
+      add_guessed(files);
     return std::move(found_);
   }
 
  private:
+  bool runs_on_compose() const { return repository_.for_spec && repository_.for_spec->runs_on_compose; }
   bool has_running_stacks() const { return repository_.for_spec && !repository_.for_spec->running.empty(); }
 
   /// A line may deploy any file with services, whatever its name says, unless it is an example or a template.
@@ -250,7 +255,7 @@ class StackFinder {
       });
     };
     if (start.line && lines_.empty() && !has_running_stacks() && adds_to_guesses(*start.line)) guessed_.clear();
-    if ((start.line && has_compose_file) || guessed_.empty()) found_.compose = std::move(start);
+    if (runs_on_compose() || (start.line && has_compose_file) || guessed_.empty()) found_.compose = std::move(start);
   }
 
   void mark_files_for_swarm() {

@@ -21,6 +21,7 @@ struct SpecSearch {
   ServicesByStack running = {};
   /// If the user has named files, the result has only their stack, or no stack if they are a plain Compose application.
   std::vector<std::string> chosen = {};
+  bool runs_on_compose = false;  // Then `docker compose up` counts, whatever the files and the other commands show.
 };
 
 /// These files could be deployed together.
@@ -51,7 +52,9 @@ struct FoundStacks {
   std::vector<FileChoice> choices;   // They have the files of the lines that lost, or the parts of one stack.
   std::set<std::string> by_compose;  // `docker compose config` renders these files for a deploy.
   bool has_skipped_services = false;
-  ComposeStart compose;  // Only a search for a spec sets it, and only if no line deploys a stack.
+  ComposeStart compose;  // Only a search for a spec sets it, and only if Compose runs the project.
+  /// The text of this line does not show its files. Those that it has here look like the parts of one stack.
+  std::optional<DeployLine> line_of_parts;
 };
 
 FoundStacks find_stacks(const Repository& repository);

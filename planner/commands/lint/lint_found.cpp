@@ -121,6 +121,8 @@ struct FolderReader {
     }
     if (!reading.stack) return take_unparsed(name, std::move(reading.findings));
     Recognized recognized = recognize_services(*reading.stack);
+    if (recognized.kind == FoundKind::compose && is_deployed_without(name, "", input))
+      recognized = {FoundKind::stack, "a command of the project deploys it"};
     const bool compose = recognized.kind == FoundKind::compose;
     if (recognized.kind == FoundKind::other) {
       words[name] = {name, recognized.why, true};

@@ -6,6 +6,7 @@
 #include <array>
 #include <iterator>
 
+#include "planner/analysis/migration/drained_managers.hpp"
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/path.hpp"
@@ -100,8 +101,8 @@ model::Artifact git_attributes(const std::vector<model::Artifact>& artifacts) {
       "# GitHub and GitLab collapse generated files in a diff, so a review shows the stack and report.txt.\n";
   for (const model::Artifact& file : artifacts)
     if (file.executable || file.path.ends_with(".html") || file.path.ends_with(".json"))
-      text += fmt::format("/{}{} linguist-generated gitlab-generated\n", file.path,
-                          file.executable ? " text eol=lf" : "");
+      text +=
+          fmt::format("/{}{} linguist-generated gitlab-generated\n", file.path, file.executable ? " text eol=lf" : "");
   return {std::string(kGitAttributes), std::move(text)};
 }
 
@@ -168,7 +169,7 @@ Planned plan(std::string_view text, std::string_view file, const model::InputFil
   if (!folder.empty() && !errors().empty()) assessed = assess(text, file, for_deploy(inputs), ask);
   if (!assessed.report || !errors().empty()) return {false, {}, errors(), {}};
   report::Report& report = *assessed.report;
-  Planned planned{true, {}, {}, {}, relabel_words(report.facts)};
+  Planned planned{true, {}, {}, {}, relabel_words(report.facts), migration::chooses_roles(report.facts.cluster)};
   report.columns = text::kPageWidth;
   report.facts.typed = {};  // the files do not depend on the command line
   report.left_out = left_out;

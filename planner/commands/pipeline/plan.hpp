@@ -17,8 +17,9 @@ struct Planned {
   bool valid = false;                      // false: `findings` has only errors in the spec or in the compose files
   std::vector<model::Artifact> artifacts;  // in the order of the emitters
   std::vector<text::Finding> findings;
-  std::string summary;       // the short report
-  std::string relabel = {};  // why labels.sh must run before the deploy; empty if the levels are all that it needs
+  std::string summary;         // the short report
+  std::string relabel = {};    // why labels.sh must run before the deploy; empty if the levels are all that it needs
+  bool chooses_roles = false;  // The spec has `on` under [stack].
 };
 
 struct SummaryLook {
@@ -54,9 +55,9 @@ struct Printed {
   bool valid = false;
   std::string content;
   std::string refusal;
-  std::vector<text::Finding> findings;  // of a report; other artifacts are printed without running the rules
-  std::string relabel = {};             // of a stack file; as in Planned
-  std::vector<text::Finding> errors = {};  // of a stack file: the errors that `plan` reports for the same spec
+  std::vector<text::Finding> findings;           // of a report; other artifacts are printed without running the rules
+  std::string relabel = {};                      // of a stack file; as in Planned
+  std::vector<text::Finding> errors = {};        // of a stack file: the errors that `plan` reports for the same spec
   std::vector<std::string> variables_note = {};  // of a stack file: lines on the variables that plain Docker lacks
   bool lacks_services = false;                   // of a report: some services could not be read
 };

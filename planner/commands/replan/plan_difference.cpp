@@ -201,7 +201,7 @@ PlanDifference plan_difference(const PlanFiles& before, const PlanFiles& after, 
   const std::optional<std::vector<ReportChange>> changes = changes_of_reports(before, after, old_services, machines);
 
   Screen screen(look);
-  screen.add_advice(drain_words(old_machines, machines));
+  if (!look.chooses_roles) screen.add_advice(drain_words(old_machines, machines));
   for (const std::string& words : machine_advice(old_machines, machines, look.spec)) screen.add_advice(words);
   if (changes) screen.add_changes(*changes, renumbering_words(old_machines, machines));
   const std::vector<ChangedRow> rows = service_rows(old_services, services);

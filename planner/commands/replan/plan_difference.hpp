@@ -9,7 +9,8 @@ namespace planner::replan {
 struct DifferenceLook {
   std::string spec;  // The commands in the text name this path.
   int columns = 0;
-  bool whole = false;  // Otherwise the text fits on one screen.
+  bool whole = false;          // Otherwise the text fits on one screen.
+  bool chooses_roles = false;  // as in Planned
 };
 
 struct PlanDifference {

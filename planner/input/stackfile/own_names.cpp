@@ -2,8 +2,11 @@
 #include "planner/input/stackfile/own_names.hpp"
 
 #include <algorithm>
+#include <array>
+#include <optional>
 #include <vector>
 
+#include "planner/base/docker/mentioned_variable.hpp"
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/input/stackfile/update_policy.hpp"
@@ -11,13 +14,21 @@
 namespace planner::stackfile {
 namespace {
 
-std::vector<std::string> words_of_script(const std::string& script) {
-  std::vector<std::string> words;
+std::vector<std::string> parts_of_script(const std::string& script, std::string_view separators) {
+  std::vector<std::string> parts;
   for (std::size_t begin = 0, end = 0; begin < script.size(); begin = end + 1) {
-    end = std::min(script.find_first_of(" \t\n,;|&()[]<>\"'`=\\", begin), script.size());
-    if (end > begin) words.push_back(text::lower_case(script.substr(begin, end - begin)));
+    end = std::min(script.find_first_of(separators, begin), script.size());
+    if (end > begin) parts.push_back(script.substr(begin, end - begin));
   }
-  return words;
+  return parts;
+}
+
+/// The arguments of a function count as a command, because they may have another host than the client that gets them.
+std::vector<std::string> commands_of(const std::string& script) { return parts_of_script(script, ";|&("); }
+
+bool names_loopback(const std::string& text) {
+  return std::ranges::any_of(std::array{"localhost", "127.0.0.1", "0.0.0.0", "::1"},
+                             [&](const char* address) { return text.find(address) != std::string::npos; });
 }
 
 bool begins_like_port(std::string_view word) { return !word.empty() && (text::is_digit(word[0]) || word[0] == '$'); }
@@ -41,20 +52,44 @@ std::string host_in_word(std::string word, bool is_host) {
   return is_host ? word.substr(0, colon) : "";
 }
 
-std::set<std::string> hosts_in_script(const std::string& script) {
-  const std::vector<std::string> words = words_of_script(script);
+std::set<std::string> hosts_in_command(const std::string& command) {
+  const std::vector<std::string> words = parts_of_script(text::lower_case(command), " \t\n,)[]<>\"'`=\\");
   const auto runs = [&](const char* program) { return std::ranges::count(words, program) > 0; };
   const bool has_web_client = runs("curl") || runs("wget"), has_netcat = runs("nc");
   std::set<std::string> hosts;
   for (std::size_t i = 0; i < words.size(); ++i) {
     const std::string_view before = i == 0 ? std::string_view() : words[i - 1];
-    const bool is_host =
-        before == "-h" || before.ends_with("host") || before.ends_with("hostname") ||
-        (has_web_client && (words[i].find('/') != std::string::npos || i + 1 == words.size()) && !runs("grep")) ||
-        (has_netcat && i + 1 < words.size() && begins_like_port(words[i + 1]));
+    const bool is_host = before == "-h" || (before.ends_with("host") && before != "localhost") ||
+                         before.ends_with("hostname") ||
+                         (has_web_client && (words[i].find('/') != std::string::npos || i + 1 == words.size())) ||
+                         (has_netcat && i + 1 < words.size() && begins_like_port(words[i + 1]));
     hosts.insert(host_in_word(words[i], is_host));
   }
   hosts.erase("");
+  return hosts;
+}
+
+std::set<std::string> hosts_in_script(const std::string& script) {
+  std::set<std::string> hosts;
+  for (const std::string& command : commands_of(script)) hosts.merge(hosts_in_command(command));
+  return hosts;
+}
+
+/// A command that names a loopback address connects to that, and has other names only in a header or the like. Returns
+/// nullopt if the script calls nothing else.
+std::optional<std::set<std::string>> hosts_beyond_loopback(const std::string& script, const model::Service& service) {
+  std::set<std::string> hosts;
+  bool calls_loopback = false;
+  for (const std::string& command : commands_of(script)) {
+    std::string values;
+    for (const model::Pair& variable : service.env)
+      if (docker::mentions_variable(command, *variable.name)) values += ";" + *variable.name + "=" + *variable.value;
+    if (names_loopback(command + values))
+      calls_loopback = true;
+    else
+      hosts.merge(hosts_in_script(command + values));
+  }
+  if (calls_loopback && hosts.empty()) return std::nullopt;
   return hosts;
 }
 
@@ -72,10 +107,13 @@ std::set<std::string> hosts_in_check(const model::Service& service) {
   if (!has_health_check(service)) return {};
   std::string check;
   for (const model::Text& word : service.healthcheck->test) check += *word + " ";
-  std::set<std::string> hosts = hosts_in_script(check);
-  for (const model::Pair& variable : service.env)
-    if (check.find("$" + *variable.name) != std::string::npos || check.find("${" + *variable.name) != std::string::npos)
-      hosts.merge(hosts_in_script(*variable.name + "=" + *variable.value));
+  std::set<std::string> hosts;
+  for (std::size_t begin = 0, end = 0; begin < check.size(); begin = end + 2) {
+    end = std::min(check.find("||", begin), check.size());
+    std::optional<std::set<std::string>> called = hosts_beyond_loopback(check.substr(begin, end - begin), service);
+    if (!called) return {};  // One alternative that passes is enough.
+    hosts.merge(*called);
+  }
   return hosts;
 }
 

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
+#include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/mere_pin.hpp"
 #include "planner/output/file_edits/data_pins.hpp"
@@ -57,14 +59,17 @@ Markdown pins_step(const rules::Facts& facts, int number) {
 
 Markdown compose_down_step(const rules::Facts& facts, int number) {
   const stackfile::DataPlaces places(facts.stack);
-  const auto has_local_data = [&](const model::Service& service) {
-    return !service.as_written && places.of(service).reach == stackfile::DataReach::node;
-  };
-  if (facts.cluster.compose.empty() || std::ranges::none_of(facts.cluster.services, has_local_data)) return "";
+  std::set<std::string> projects;
+  for (const model::Service& service : facts.cluster.services)
+    if (!service.as_written && places.of(service).reach == stackfile::DataReach::node)
+      projects.insert(text::lower_case(service.stack.empty() ? facts.cluster.name : service.stack));
+  if (facts.cluster.compose.empty() || projects.empty()) return "";
+  Shell commands;
+  for (const std::string& project : projects) commands += Shell("docker compose -p {} down\n", project);
   return Markdown(
-      "{}. If Compose still runs this project, back up its data. Then stop it in its folder on that machine, so that "
+      "{}. If Compose still runs this project, back up its data. Then stop it on that machine, so that "
       "no two containers write to one volume. Do not add `--volumes`, which deletes the data:\n\n{}\n",
-      number, markdown_commands("docker compose down\n", 1));
+      number, markdown_commands(commands, 1));
 }
 
 }  // namespace planner::emit

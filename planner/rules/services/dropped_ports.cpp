@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "planner/base/docker/short_syntax.hpp"
+#include "planner/base/docker/variables.hpp"
 #include "planner/base/toml_text/print_toml.hpp"
 #include "planner/input/stackfile/stack.hpp"
 
@@ -30,9 +31,9 @@ std::map<std::string, DroppedPorts> dropped_ports(const model::Cluster& cluster)
         if (change.path != "services." + service.name + ".ports.host_ip") continue;
         if (publishes_target_of(service, change.opened_port)) continue;
         const std::string table = stack.services_table() + "." + toml_text::toml_key(service.name).text();
-        std::vector<std::string>& ports =
-            all.try_emplace(stackfile::deployed_name(stack.prefix, service.name), DroppedPorts{&change, table})
-                .first->second.ports;
+        std::vector<std::string>& ports = all.try_emplace(stackfile::deployed_name(stack.prefix, service.name),
+                                                          DroppedPorts{&change, table, stack.variables_at_deploy})
+                                              .first->second.ports;
         if (std::ranges::count(ports, change.opened_port) == 0) ports.push_back(change.opened_port);
       }
     }
@@ -49,10 +50,16 @@ std::string how_to_publish(const DroppedPorts& dropped) {
   std::vector<std::string> quoted;
   quoted.reserve(dropped.ports.size());
   for (const std::string& port : dropped.ports) quoted.push_back(toml_text::TomlLanguage::quote(port));
+  const bool needs_variables =
+      !dropped.variables_at_deploy &&
+      std::ranges::any_of(dropped.ports, [](const std::string& port) { return docker::holds_variable(port); });
+  const bool is_in_spec = dropped.change->where.file == 0;
   return fmt::format(
       "publish the port on all addresses of every node, and restrict access with your provider's firewall. For that, "
-      "write this under [{}] in the spec:\nports = [{}]",
-      dropped.table, fmt::join(quoted, ", "));
+      "{}{} under [{}] in the spec:\nports = [{}]",
+      needs_variables ? "set variables = \"deploy\" in [stack], and " : "",
+      is_in_spec ? "replace the loopback port, as in this line," : "write this", dropped.table,
+      fmt::join(quoted, ", "));
 }
 
 }  // namespace planner::rules

@@ -12,6 +12,7 @@ namespace planner::rules {
 struct DroppedPorts {
   const model::ComposeChange* change = nullptr;  // of the first
   std::string table = {};                        // of the service in the spec: "stacks.shop.services.web"
+  bool variables_at_deploy = false;              // as in StackSource
   std::vector<std::string> ports = {};           // without their addresses: "8080:80"
 };
 

@@ -66,10 +66,57 @@ class Host(InOwnFolder):
         self.assertIn("node.hostname == old-1",
                       stack("plan/stack.yml")["services"]["proxy"]["deploy"]["placement"]["constraints"])
 
-    def test_the_folder_is_that_of_the_compose_file(self):
+    def test_the_folder_is_the_copy_of_the_working_folder(self):
         compose("ops/compose.yml", web={**WEB, "volumes": ["./media:/media", "../files:/files"]})
-        swarmplan("init", "-f", "ops/compose.yml", "--from", "old-1:/srv/shop/ops")
-        self.assertEqual(sources("web"), {"/media": "/srv/shop/ops/media", "/files": "/srv/shop/files"})
+        write("start.sh", "docker compose -f ops/compose.yml up -d\n")
+        for options in (), ("-f", "ops/compose.yml"), ("-f", "ops/compose.yml", "ops/cluster.toml"):
+            swarmplan("init", *options, "--from", "old-1:/srv/shop")
+            spec = options[2] if options[2:] else "cluster.toml"
+            self.assertEqual(tomllib.loads(read(spec))["cluster"]["name"], "ops")
+            self.assertEqual(tomllib.loads(read(spec))["services"]["web"]["volumes"],
+                             ["/srv/shop/ops/media:/media", "/srv/shop/files:/files"])
+            os.remove(spec)
+
+    def test_another_project_directory_is_a_question(self):
+        compose("ops/compose.yml", web=WEB)
+        for folder in ".", '"$PWD"':
+            write("start.sh", f"docker compose --project-directory {folder} -f ops/compose.yml up -d\n")
+            for options in (), FROM:
+                self.assertIn("start.sh:1: has --project-directory", said("init", *options, code=2))
+        for options in "ops", "./ops/ -f ops/compose.yml":
+            write("start.sh", f"docker compose --project-directory {options} up -d\n")
+            self.assertIn('name = "ops"', said("init", *FROM, "-"))
+
+    def test_the_options_of_the_command_count_despite_keys_for_swarm(self):
+        compose("compose.prod.yml", web={**WEB, "deploy": {"placement": {"constraints": ["node.role == manager"]}}},
+                db=DB)
+        write("live.env", "A=1\n")
+        for other in "", "docker stack deploy -c compose.prod.yml later\n":
+            write("deploy.sh", "docker compose -p live --env-file live.env -f compose.prod.yml up -d\n" + other)
+            for options in (), ("-f", "compose.prod.yml"):
+                spec = tomllib.loads(swarmplan("init", *options, *FROM, "-").stdout.decode())
+                self.assertEqual((spec["cluster"]["name"], spec["stack"]["env_file"]), ("live", "live.env"))
+        swarmplan("init", *FROM)
+        swarmplan("plan")
+        self.assertIn("docker compose -p live down", read("plan/NEXT.md"))
+
+    def test_a_constraint_is_no_pin(self):
+        def proxy(role):
+            return {"image": "nginx", "volumes": ["./site:/site:ro"],
+                    "deploy": {"placement": {"constraints": [f"node.role == {role}"]}}}
+
+        compose(db=DB | {"deploy": proxy("manager")["deploy"]}, near=proxy("manager"), far=proxy("worker"))
+        self.assertIn("their placement constraints keep them off it: far.", said("init", *FROM))
+        swarmplan("plan")
+        self.assertLessEqual({"node.role == manager", "node.hostname == old-1"},
+                             set(stack("plan/stack.yml")["services"]["near"]["deploy"]["placement"]["constraints"]))
+
+    def test_a_broker_needs_the_host_name_of_its_container(self):
+        broker = {"image": "rabbitmq:4", "volumes": ["rows:/var/lib/rabbitmq"]}
+        compose(mq=broker)
+        self.assertIn("docker compose -p my_shop exec mq hostname", said("init", *FROM, "-"))
+        compose(mq=broker | {"hostname": "fixed"})
+        self.assertNotIn("exec mq hostname", said("init", *FROM, "-"))
 
     def test_the_host_meets_the_constraints_that_compose_has_ignored(self):
         def on(constraint):
@@ -89,7 +136,7 @@ class Host(InOwnFolder):
                 app={"image": "app:1", "volumes": ["/files"]})
         notes = said("init", *FROM)
         self.assertIn("outside named volumes and bind mounts: app and queue.", notes)
-        self.assertEqual(re.findall(r"docker compose cp (\S+) .*? -v (\S+)", notes),
+        self.assertEqual(re.findall(r"docker compose -p my_shop cp (\S+) .*? -v (\S+)", notes),
                          [("audit:/var/lib/postgresql/data/.", "my_shop_audit-data:/new")])
 
     def test_wrong_uses_write_nothing(self):
@@ -152,6 +199,14 @@ class FirstWorker(InOwnFolder):
         edit('"placeholder-2", role', '"placeholder-2", availability = "drain", role')
         output = said("migrate", "old.toml", "cluster.toml") + said("plan")
         self.assertIn("Drain placeholder-2", output)
+        self.assertNotIn("drained by default", output)
+
+    def test_a_spec_with_the_line_does_not_get_it_again(self):
+        self.start_without_workers()
+        edit('role = "manager"', 'role = "manager", availability = "drain"')
+        edit('["old-1"]', '["w1"]')
+        output = said("migrate", "old.toml", "cluster.toml", code=1) + said("plan")
+        self.assertIn("old-1", output)
         self.assertNotIn("drained by default", output)
 
 

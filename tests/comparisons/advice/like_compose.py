@@ -46,7 +46,9 @@ class OwnNames(InOwnFolder):
     def test_a_check_that_calls_its_service_gets_that_host_name(self):
         for test in ("curl -f http://api:8080/health", ["CMD", "wget", "-qO-", "api/health"], "nc -z api 80",
                      "redis-cli -h api ping", "mysqladmin ping -hapi", "check --host=api", "bash -c '</dev/tcp/api/80'",
-                     "mongosh --eval \"rs.initiate({members:[{host:'api:27017'}]})\"", "ask $$OWN", "ask ${URL}"):
+                     "mongosh --eval \"rs.initiate({members:[{host:'api:27017'}]})\"", "ask $$OWN", "ask ${URL}",
+                     "curl localhost && curl api || exit 1",
+                     "mongosh localhost --eval 'rs.initiate({members:[{host:\"api:27017\"}]})' || exit 1"):
             compose(api=checked(test, environment={"OWN": "api:80"}), spec=ONE_STACK.replace("[]", '".env"'))
             write(".env", "URL=http://user:word@api/\n")
             self.assertEqual(deployed()["api"].get("hostname"), "api", test)
@@ -54,7 +56,10 @@ class OwnNames(InOwnFolder):
 
     def test_other_uses_of_the_name_change_nothing(self):
         for test in ("pg_isready -U api -d api", "psql api://api:word@localhost/api", "curl localhost/api",
-                     "curl http://api.example.com:80", "curl -s localhost | grep api", "pgrep api", "curl my-api:80"):
+                     "curl http://api.example.com:80", "curl -s localhost | grep api", "pgrep api", "curl my-api:80",
+                     "psql -h localhost api -c 'select 1'", "wget -q http://other && pidof api", "check $$OWN_USER",
+                     "curl -H 'Host: api:80' http://127.0.0.1/", "curl --resolve api:443:[::1] https://api/",
+                     'curl -H "Host: $$OWN" localhost', "curl localhost || curl http://api"):
             compose(api=checked(test, environment={"OWN": "api:80"}))
             self.assertNotIn("hostname", deployed()["api"], test)
 
@@ -113,6 +118,36 @@ class Ports(InOwnFolder):
         compose(spec=LISTED, web={"ports": ["127.0.0.1:8000:80"]})
         self.assertIn("[stacks.shop.services.web]", self.paste_step())
         self.assertEqual(self.published("plan/stacks/shop.yml"), [(8000, 80, "tcp")])
+
+    def test_only_the_entry_gets_the_step(self):
+        web, index = {"ports": ["127.0.0.1:8000:80"]}, {"ports": ["127.0.0.1:8001:80"]}
+        to_web, to_index = {"environment": ["URL=http://web"]}, {"environment": ["URL=http://index"]}
+        for services, entries in [({"web": web | to_index, "index": index}, ["web"]),
+                                  ({"web": web | {"depends_on": ["api"]}, "api": to_index, "index": index}, ["web"]),
+                                  ({"web": web, "caller": to_web}, ["web"]),
+                                  ({"web": web | to_index, "index": index | to_web}, ["index", "web"]),
+                                  ({"web": web | to_index, "index": index,
+                                    "gate": {"network_mode": "host", "command": "forward localhost:8001"}},
+                                   ["index", "web"])]:
+            compose(**services)
+            self.assertEqual([each["place"] for first in found("only-port-dropped")
+                              for each in (first, *first.get("also", []))], entries, services)
+
+    def test_a_port_of_the_spec_is_replaced(self):
+        write("cluster.toml", ZONES + '[services.web]\nimage = "web"\nports = ["127.0.0.1:8000:80"]\n')
+        [finding] = found("only-port-dropped")
+        self.assertIn("replace the loopback port", finding["help"])
+        write("cluster.toml", re.sub("ports = .*", finding["help"].splitlines()[-1], read("cluster.toml")))
+        swarmplan("plan")
+        self.assertEqual(self.published(), [(8000, 80, "tcp")])
+
+    def test_a_port_with_a_variable(self):
+        write(".env", "PORT=9000\n")
+        compose(spec=ONE_STACK.replace("[]", '".env"'), web={"ports": ["127.0.0.1:${PORT}:80"]})
+        step = re.search(r'set (variables = "deploy") in \[stack\], .*(\[services.web\]).*(\n.*)',
+                         swarmplan("plan").stderr.decode())
+        write("cluster.toml", f"{read('cluster.toml')}{step[1]}\n{step[2]}{step[3]}\n")
+        self.assertEqual([int(each["published"]) for each in deployed()["web"]["ports"]], [9000])
 
     def test_a_proxy_on_the_host_network(self):
         for gate in {"command": "forward :80 localhost:8000"}, {"image": "caddy:2"}:
@@ -184,6 +219,12 @@ class Others(InOwnFolder):
         self.assertEqual(tables_of_init(), {"buckets": {"restart": "on-failure"}})
         compose(spec="", web={**web, "restart": "always"}, api={}, buckets={})
         self.assertEqual(tables_of_init(), {})
+
+    def test_the_fix_for_a_restart_of_the_spec_changes_that_key(self):
+        compose(spec=ONE_STACK + '[services.worker]\nrestart = "on-failure"\n', worker={})
+        value = re.search('change restart to ("[a-z]+")', found("replica-not-replaced")[0]["help"])[1]
+        write("cluster.toml", read("cluster.toml").replace('"on-failure"', value))
+        self.assertEqual(found("replica-not-replaced"), [])
 
     def test_a_port_shows_a_server_whatever_its_name(self):
         compose(**{"db-init": {"restart": "on-failure", "ports": ["80:80"]}, "worker": {"restart": "on-failure"}})

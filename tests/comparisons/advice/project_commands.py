@@ -144,6 +144,17 @@ class Stacks(InOwnFolder):
         self.assertEqual(stacks_with({"README.md": lines}), {"a": "a.yml"})
         self.assertEqual(stacks_with({"up.sh": lines}), {"a": "a.yml", "b": "b.yml"})
 
+    def test_the_parts_of_a_command_with_unknown_files_are_a_question(self):
+        write("parts/a.yml", "services: {a: {image: a, networks: [inner], deploy: {mode: global}}}\n")
+        write("parts/b.yml", "services: {b: {image: b, deploy: {mode: global}}}\nnetworks: {inner: {}}\n")
+        stack_file("jobs/seed.yml", seed=WEB)
+        write("seed.sh", f"{DEPLOY} jobs/seed.yml $1\n")
+        write("Makefile", "FILES = $(patsubst %,-c %,$(wildcard parts/*))\nup:\n\tdocker stack deploy $(FILES) shop\n")
+        said = swarmplan("init", codes=(2,)).stderr.decode()
+        self.assertIn("swarmplan init -f parts/b.yml -f parts/a.yml  # Makefile:3", said)
+        self.assertFalse(os.path.exists("cluster.toml"))
+        self.assertNotIn(b"skipped", swarmplan("init", "-f", "parts/b.yml", "-f", "parts/a.yml").stderr)
+
     def test_an_assignment_holds_until_its_block_ends(self):
         stack_file("a.yml", web=WEB)
         stack_file("b.yml", queue=WEB)
@@ -209,6 +220,13 @@ class Lint(InOwnFolder):
         write("ops/other.yml", read("ops/stack.yml"))
         write("up.sh", "".join(f"{DEPLOY} compose.yml -c ops/{name}.yml shop\n" for name in ("stack", "other")))
         self.assertEqual(findings(".", code=1), [("compose.yml", "stack-key-refused", "error")])
+
+    def test_a_command_settles_that_a_file_is_a_stack(self):
+        os.remove("ops/stack.yml")
+        write("compose.yml", "services: {web: {build: .}}\n")
+        findings(".")
+        write("Makefile", f"up:\n\t{DEPLOY} compose.yml shop\n")
+        self.assertEqual(findings(".", code=1), [("compose.yml", "image-missing", "error")])
 
     def test_a_key_that_compose_resolves_is_no_error(self):
         write("ops/stack.yml", "services: {job: {image: a, deploy: {mode: global}}, copy: {extends: {service: job}}}\n")

@@ -50,7 +50,7 @@ class ExitCodes(OnSwarm):
     def test_a_network_of_compose_stops_the_stack(self):
         self.shop(web=WEB)
         self.swarm.docker("network", "create", "shop_default")
-        self.refuses("local network named shop_default.*docker compose down")
+        self.refuses("local network named shop_default.*docker compose -p shop down")
         self.swarm.docker("network", "rm", "shop_default")
         self.deploy(0)
 

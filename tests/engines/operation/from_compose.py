@@ -143,7 +143,7 @@ def deploy_too_early():
 def check_next_steps():
     """NEXT.md has the commands of the page, in the same order."""
     steps = pathlib.Path("plan/NEXT.md").read_text(encoding="utf-8")
-    commands = "./bootstrap.sh", "export DOCKER_HOST=", "compose build --push", "compose down", "./deploy.sh"
+    commands = "./bootstrap.sh", "export DOCKER_HOST=", "compose build --push", "compose -p shop down", "./deploy.sh"
     assert shows(steps, "…".join(commands))
 
 

@@ -41,7 +41,9 @@ TEST_CASE("init -f keeps a file that runs as a stack, converts another, and its 
   const std::string other = run({"init", "--live", "-f", "wiki.yml", "-"}).out;
   CHECK(contains(other, R"(["wiki.yml"])"));
   CHECK(contains(other, "fra-1"));
-  CHECK(run({"init", "--live"}).err.ends_with("rm cluster.toml && swarmplan init -f wiki.yml --live\n"));
+  folder.write("wiki.yml", "services: {wiki: {image: 'wiki:1', networks: [inner], deploy: {mode: global}}}\n");
+  folder.write("db.yml", "services: {db: {image: 'db:1', deploy: {mode: global}}}\nnetworks: {inner: {}}\n");
+  CHECK(run({"init", "--live"}).err.ends_with("rm cluster.toml && swarmplan init -f db.yml -f wiki.yml --live\n"));
 }
 
 TEST_CASE("the records of deploy.sh change no result, in a running Swarm or in a dump") {

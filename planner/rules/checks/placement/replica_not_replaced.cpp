@@ -14,17 +14,22 @@
 namespace planner::rules::replica_not_replaced {
 namespace {
 
-constexpr const char* kRestartAlways =
-    "set restart_policy.condition to any; give a service that runs once the label swarmplan.once=true";
+/// A spec must not have both keys.
+std::string how_to_restart_always(const model::Service& service, const stackfile::StackFile& stack) {
+  const bool is_in_spec = !stack.services_table.empty() && service.restart_condition().where.file == 0;
+  return fmt::format("{}; give a service that runs once the label swarmplan.once=true",
+                     is_in_spec ? "change restart to \"always\", or restart_policy.condition to any if it has that key"
+                                : "set restart_policy.condition to any");
+}
 
-std::optional<text::Finding> never_replaced(const model::Service& service) {
+std::optional<text::Finding> never_replaced(const model::Service& service, const stackfile::StackFile& stack) {
   if (service.mode != "replicated" || service.replicas.value_or(1) < 2) return {};
   if (service.restart_condition() != "none") return {};
   return text::Finding{
       .message = {fmt::format("services.{} has {} replicas and condition none", service.name, *service.replicas),
                   "Swarm does not replace a replica whose node is lost or drained, and its slot stays empty"},
       .where = service.restart_condition().where,
-      .help = kRestartAlways,
+      .help = how_to_restart_always(service, stack),
       .bearing = {.kind = text::Bearing::Kind::condition,
                   .clause = "you replace the lost tasks of {} yourself",
                   .amount = application::kAmountOfAttempts + 1}};
@@ -37,7 +42,8 @@ bool may_be_helper(const model::Service& service) {
 }
 
 /// Most processes exit with code 0 on SIGTERM, which is no failure.
-std::optional<text::Finding> lost_at_reboot(const model::Service& service, const model::ServiceRole& role) {
+std::optional<text::Finding> lost_at_reboot(const model::Service& service, const model::ServiceRole& role,
+                                            const stackfile::StackFile& stack) {
   if ((service.mode != "replicated" && service.mode != "global")) return {};
   if (service.restart_condition() != "on-failure" || role.optional == model::Optional::job) return {};
   return text::Finding{
@@ -45,7 +51,7 @@ std::optional<text::Finding> lost_at_reboot(const model::Service& service, const
       .message = {fmt::format("services.{} restarts only on failure", service.name),
                   "most programs exit with code 0 when their node reboots, and Swarm then does not start them again"},
       .where = service.restart_condition().where,
-      .help = kRestartAlways};
+      .help = how_to_restart_always(service, stack)};
 }
 
 std::optional<text::Finding> given_up(const model::Service& service) {
@@ -86,7 +92,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     const model::Service& service = in.stack.services[i];
     if (service.replicas.value_or(1) == 0 || model::is_run_once(service) || awaited.contains(service.name)) continue;
     for (std::optional<text::Finding> finding :
-         {never_replaced(service), lost_at_reboot(service, roles[i]), given_up(service)}) {
+         {never_replaced(service, in.stack), lost_at_reboot(service, roles[i], in.stack), given_up(service)}) {
       if (!finding) continue;
       finding->severity = std::min(finding->severity, text::Severity::warning);
       finding->place = service.name;

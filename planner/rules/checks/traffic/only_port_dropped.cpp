@@ -95,23 +95,45 @@ std::optional<text::Finding> finding_for(const model::Service& service, const Wa
   return finding;
 }
 
+/// Maps each service that may be an entry to the services that it uses, also through others.
+std::map<std::string, std::set<std::string>> uses_of_entries(const model::Cluster& cluster,
+                                                             const std::map<std::string, DroppedPorts>& dropped) {
+  std::map<std::string, const model::ServiceRole*> roles;
+  for (std::size_t i = 0; i < cluster.roles.size(); ++i) roles[cluster.services[i].name] = &cluster.roles[i];
+  std::map<std::string, std::set<std::string>> entries;
+  for (const auto& [name, role] : roles) {
+    if (!dropped.contains(name) || role->store || role->optional != model::Optional::no) continue;
+    std::set<std::string>& used = entries[name];
+    for (std::vector<std::string> open = role->uses; !open.empty();) {
+      const auto next = roles.find(open.back());
+      open.pop_back();
+      if (next != roles.end() && used.insert(next->first).second)
+        open.insert(open.end(), next->second->uses.begin(), next->second->uses.end());
+    }
+  }
+  return entries;
+}
+
 std::vector<text::Finding> check(const Facts& facts) {
   const model::Cluster& cluster = facts.cluster;
   const std::map<std::string, DroppedPorts> dropped = dropped_ports(cluster);
   if (dropped.empty() || cluster.control != model::Control::centralized) return {};
   std::map<std::string, WaysIn> ways = ways_into_stacks(cluster);
+  const std::map<std::string, std::set<std::string>> entries = uses_of_entries(cluster, dropped);
   std::vector<text::Finding> findings;
-  for (std::size_t i = 0; i < cluster.roles.size(); ++i) {
-    const model::Service& service = cluster.services[i];
-    const auto ports = dropped.find(service.name);
-    if (ports == dropped.end() || cluster.roles[i].store || cluster.roles[i].optional != model::Optional::no) continue;
-    // A service behind a proxy of its stack needs no port of its own.
+  for (const model::Service& service : cluster.services) {
+    if (!entries.contains(service.name)) continue;
+    const DroppedPorts& ports = dropped.at(service.name);
+    const bool is_called_on_host = client_on_host(ways[service.stack], ports) != nullptr;
+    // A service behind a proxy or another entry of its stack needs no port of its own.
     const auto is_in_front = [&](const model::Service& other) {
-      return &other != &service && other.stack == service.stack && dropped.contains(other.name) &&
-             catalogue::is_proxy(other);
+      if (&other == &service || other.stack != service.stack || !dropped.contains(other.name)) return false;
+      return catalogue::is_proxy(other) ||
+             (!is_called_on_host && entries.contains(other.name) && entries.at(other.name).contains(service.name) &&
+              !entries.at(service.name).contains(other.name));
     };
     if (!catalogue::is_proxy(service) && std::ranges::any_of(cluster.services, is_in_front)) continue;
-    if (std::optional<text::Finding> finding = finding_for(service, ways[service.stack], ports->second))
+    if (std::optional<text::Finding> finding = finding_for(service, ways[service.stack], ports))
       findings.push_back(std::move(*finding));
   }
   return findings;

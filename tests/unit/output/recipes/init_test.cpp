@@ -48,18 +48,16 @@ TEST_CASE("init writes a sample only if it has skipped no file with services") {
   for (const char* name : {"compose.a.yml", "compose.b.yml", "shop.yml"}) CHECK(has(several.out, name));
 }
 
-TEST_CASE("init keeps the managers active if a service runs only on them") {
-  const std::vector<std::pair<std::string, bool>> cases{
-      {"node.role == manager", true},        {"node.role != worker", true},  {"node.role == ${ROLE:-manager}", true},
-      {"node.labels.role == manager", true}, {"node.role == worker", false}, {"node.role != manager", false}};
-  for (const auto& each : cases) {
-    CAPTURE(each.first);
+TEST_CASE("init keeps the managers active, and gives a service the role that it asks for") {
+  for (const char* constraint : {"node.role == manager", "node.role != worker", "node.role == ${ROLE:-manager}",
+                                 "node.labels.role == manager", "node.role == worker", "node.role != manager"}) {
+    CAPTURE(constraint);
     const TemporaryFolder folder;
     const WorkingFolder here(folder.path);
     folder.write("compose.yaml", "services: {web: {image: x, mem_limit: 1g, deploy: {placement: {constraints: ['" +
-                                     each.first + "']}}}}\n");
+                                     std::string(constraint) + "']}}}}\n");
     REQUIRE(run({"init"}).code == 0);
-    CHECK(has(read_file("cluster.toml"), "availability = \"active\"") == each.second);
+    CHECK(has(read_file("cluster.toml"), R"(on = ["manager", "worker"])"));
     const Outcome linted = run({"lint"});
     CHECK_MESSAGE(linted.code == 0, linted.out);
   }
