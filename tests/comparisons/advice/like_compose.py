@@ -142,12 +142,13 @@ class Ports(InOwnFolder):
         self.assertEqual(self.published(), [(8000, 80, "tcp")])
 
     def test_a_port_with_a_variable(self):
-        write(".env", "PORT=9000\n")
-        compose(spec=ONE_STACK.replace("[]", '".env"'), web={"ports": ["127.0.0.1:${PORT}:80"]})
+        compose(web={"ports": ["127.0.0.1:${PORT}:80"]})
         step = re.search(r'set (variables = "deploy") in \[stack\], .*(\[services.web\]).*(\n.*)',
                          swarmplan("plan").stderr.decode())
         write("cluster.toml", f"{read('cluster.toml')}{step[1]}\n{step[2]}{step[3]}\n")
-        self.assertEqual([int(each["published"]) for each in deployed()["web"]["ports"]], [9000])
+        printed = swarmplan("stack", "--values", env={**os.environ, "PORT": "9000"}).stdout
+        self.assertEqual([int(each["published"]) for each in yaml.safe_load(printed)["services"]["web"]["ports"]],
+                         [9000])
 
     def test_a_proxy_on_the_host_network(self):
         for gate in {"command": "forward :80 localhost:8000"}, {"image": "caddy:2"}:

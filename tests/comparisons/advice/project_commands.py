@@ -151,9 +151,9 @@ class Stacks(InOwnFolder):
         write("seed.sh", f"{DEPLOY} jobs/seed.yml $1\n")
         write("Makefile", "FILES = $(patsubst %,-c %,$(wildcard parts/*))\nup:\n\tdocker stack deploy $(FILES) shop\n")
         said = swarmplan("init", codes=(2,)).stderr.decode()
-        self.assertIn("swarmplan init -f parts/b.yml -f parts/a.yml  # Makefile:3", said)
+        self.assertIn("swarmplan init -f parts/a.yml -f parts/b.yml  # Makefile:3", said)
         self.assertFalse(os.path.exists("cluster.toml"))
-        self.assertNotIn(b"skipped", swarmplan("init", "-f", "parts/b.yml", "-f", "parts/a.yml").stderr)
+        self.assertNotIn(b"skipped", swarmplan("init", "-f", "parts/a.yml", "-f", "parts/b.yml").stderr)
 
     def test_an_assignment_holds_until_its_block_ends(self):
         stack_file("a.yml", web=WEB)
