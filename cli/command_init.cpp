@@ -90,8 +90,7 @@ std::vector<std::string> with_recipe_files(const std::filesystem::path& folder, 
 
 /// A command of the project decides its Compose files. Where Compose finds them by itself, the override file is still
 /// open, because it is often for development.
-planner::init::Project found_project(const std::filesystem::path& folder,
-                                     const planner::lint::SpecSearch& search) {
+planner::init::Project found_project(const std::filesystem::path& folder, const planner::lint::SpecSearch& search) {
   planner::init::Project project{"", stacks_in_folder(folder, search), {}, "", {}};
   const std::optional<planner::lint::DeployLine>& line = project.found.compose.line;
   const std::string first = line ? line->files.front() : compose_files_in(folder).only();
@@ -186,11 +185,12 @@ void require_known_files(const planner::lint::FoundStacks& found, const std::str
     ask_for_files("A deploy command does not show its files. These look like the parts of its stack",
                   {*found.line_of_parts}, path, arguments, streams);
   if (start.line && !start.line->up->project_folder.empty() && (found.stacks.empty() || !arguments.from.empty()))
-    throw Error(ExitCode::bad_input,
-                Message("{}: has --project-directory, but a spec takes the name and the relative paths of a project from "
-                        "the folder of its first file\n  fix: move {} into the project directory, write its new path in "
-                        "that command, and run swarmplan init again",
-                        start.line->place(), start.line->files.front()));
+    throw Error(
+        ExitCode::bad_input,
+        Message("{}: has --project-directory, but a spec takes the name and the relative paths of a project from "
+                "the folder of its first file\n  fix: move {} into the project directory, write its new path in "
+                "that command, and run swarmplan init again",
+                start.line->place(), start.line->files.front()));
 }
 
 /// `init -f` writes one stack, so one of several is changed by hand.

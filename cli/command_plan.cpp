@@ -72,9 +72,9 @@ PlanDifference difference_of(const PlanArguments& arguments, const planner::pipe
   if (before.empty()) return {};
   planner::replan::PlanFiles after;
   for (const planner::model::Artifact& each : planned.artifacts) after.emplace(each.path, each.content);
-  return planner::replan::plan_difference(before, after,
-                                          {is_stream(arguments.spec) ? "-" : arguments.spec, columns, arguments.diff,
-                                           planned.chooses_roles});
+  return planner::replan::plan_difference(
+      before, after,
+      {is_stream(arguments.spec) ? "-" : arguments.spec, columns, arguments.diff, planned.chooses_roles});
 }
 
 void print_difference(const PlanArguments& arguments, const PlanDifference& difference, Streams& streams) {

@@ -537,12 +537,13 @@ void add_init(Options& options, Arguments& arguments) {
                      "A Compose file or stack file to use; repeatable, and later files override earlier ones. No other "
                      "file is added. By default, the files in the folder of PATH are used",
                      {.excludes = "--recipe"}});
-  options.push_back({"--from",
-                     &init.from,
-                     "HOST:FOLDER",
-                     "The host name of the machine on which Compose runs the project, and its copy of the working folder. "
-                     "The machine becomes a node, and the stack keeps its volumes and files",
-                     {.excludes = "--recipe"}});
+  options.push_back(
+      {"--from",
+       &init.from,
+       "HOST:FOLDER",
+       "The host name of the machine on which Compose runs the project, and its copy of the working folder. "
+       "The machine becomes a node, and the stack keeps its volumes and files",
+       {.excludes = "--recipe"}});
   options.push_back({"--live", &init.swarm.live, "",
                      "Take the nodes, their labels and the names of the stacks from the running Swarm that the Docker "
                      "client connects to; changes nothing there",
