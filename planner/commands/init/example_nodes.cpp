@@ -110,7 +110,8 @@ NodesText in_new_swarm(NodesText nodes) {
 }
 
 NodesText nodes_of_new_swarm(const std::string& first_host) {
-  const model::Pool manager{.role = model::Role::manager};
+  model::Pool manager;
+  manager.role = model::Role::manager;
   const auto zone = [&](char name, const std::string& host) {
     return fmt::format("[fra.{}]\nnodes = [\n{}]\n\n", name, node_line(host, manager));
   };

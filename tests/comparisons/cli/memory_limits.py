@@ -163,7 +163,7 @@ KINDS = {
     "services-in-zones": (PLAN, lambda n: spec(zones(2_000, 1) + services(n, "replicas = 3")), 310, [330]),
     "zones-in-json": (SIMULATE, lambda n: spec(zones(200, 1) + services(n, "replicas = 3")), 590, [1_000]),
     "split-services": ("stack in.toml", lambda n: spec(zones(20, 2) + services(n, "per_zone = 1")), 500, [501, 2_000]),
-    "words": (PLAN, lambda n: spec(SMALL + ONE + "command = [" + '"a",' * n + "]\n"), 435_000, [445_000, 3_000_000]),
+    "words": (PLAN, lambda n: spec(SMALL + services(n, "command = [" + '"a",' * 2_000 + "]")), 145, [150, 1_500]),
     "shared-env-file": (PLAN, lambda n: composed(stack(n, "image: a, env_file: env"),
                                                  env=each(100, lambda i: f"K{i}={'v' * 10_000}\n")), 29, [30, 1_000]),
     "aliases": (PLAN, lambda n: composed(stack(n, "image: a, command: *a", "x-a: &a [" + "a," * 1000 + "]\n")),
