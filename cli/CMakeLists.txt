@@ -11,9 +11,10 @@ endif()
 module(cli/process USES console platform)
 module(cli/docker ALONE USES process runbook)  # From here on, `docker` names this module, which includes the planner's.
 module(cli/deploying ALONE USES docker deploy)
+module(cli/applying ALONE USES docker apply)
 module(cli/rehearse USES docker pipeline)
 compile_modules(cli)  # the namespaces above are inline in cli, so their names would collide with its own
-module(cli USES deploying rehearse init replan report_fix comparison)
+module(cli USES deploying applying rehearse init replan report_fix comparison)
 compile_modules(cli)
 embed(cli cli/completion)
 check_includes(cli)

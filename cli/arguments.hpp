@@ -6,6 +6,7 @@
 #include <variant>
 #include <vector>
 
+#include "cli/applying/surroundings.hpp"
 #include "cli/console/error.hpp"
 #include "cli/console/message.hpp"
 #include "planner/base/model/input_files.hpp"
@@ -45,6 +46,15 @@ struct LiveArguments {
   std::string only_stack = {};           // report: the value of --stack without "="
 
   bool asked() const { return live || !context.empty(); }
+};
+
+/// Options to change the running Swarm.
+struct ApplyArguments {
+  bool is_asked = false;  // --apply
+  bool is_dry_run = false;
+  std::vector<std::string> allowed, checks;
+  std::optional<int> timeout = 300;  // seconds
+  SshOptions ssh;
 };
 
 struct ReportArguments {
@@ -180,6 +190,7 @@ struct MigrateArguments {
   planner::model::PlaceLabels places;  // of dumps
   std::string format = "text";
   std::string root;  // as in PlanArguments
+  ApplyArguments apply;
 };
 
 struct SuggestArguments {
@@ -201,6 +212,10 @@ struct MaintainArguments {
   std::string format = "text";
   std::string root;  // as in PlanArguments
   VariableArguments variables;
+  ApplyArguments apply;
+  bool reboots = false;
+  std::vector<std::string> runs, befores;  // commands
+  std::string progress_file = "maintain.progress";
 };
 
 struct RebalanceArguments {

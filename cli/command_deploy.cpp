@@ -1,9 +1,7 @@
 // deploy: compares the user's files with the Swarm, sends what differs, and waits until it runs.
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include <algorithm>
-#include <csignal>
 #include <cstdlib>
 #include <filesystem>
 
@@ -11,6 +9,7 @@
 #include "cli/console/colours.hpp"
 #include "cli/deploy_input.hpp"
 #include "cli/deploying/rollout.hpp"
+#include "cli/process/interruption.hpp"
 #include "planner/commands/deploy/change_list.hpp"
 #include "planner/commands/deploy/needed_paths.hpp"
 
@@ -18,14 +17,6 @@ namespace cli {
 namespace {
 
 using planner::deploy::Changes;
-
-extern "C" void stop_deploy(int /*signal*/) {
-  constexpr std::string_view kWords =
-      "\nswarmplan: interrupted. Swarm continues the updates that have started. Run the same command again to "
-      "finish.\n";
-  [[maybe_unused]] const ssize_t written = write(STDERR_FILENO, kWords.data(), kWords.size());
-  _exit(number_of(ExitCode::check_failed));
-}
 
 planner::deploy::LocalMachine machine_of_operator() {
   using planner::deploy::LocalPath;
@@ -68,8 +59,9 @@ class DeployCommand {
     if (!changes_.refusals.empty()) return refuse(changes_.refusals);
     if (arguments_.check) return succeed("checked", "The checks passed. Nothing was changed.");
 
-    std::signal(SIGINT, stop_deploy);
-    std::signal(SIGTERM, stop_deploy);
+    exit_when_interrupted(
+        "\nswarmplan: interrupted. Swarm continues the updates that have started. Run the same command again to "
+        "finish.\n");
     const planner::deploy::Check plan{request_, swarm_, changes_};
     Rollout rollout(engine_, reader_, plan, {*arguments_.timeout, !arguments_.detach, !arguments_.quiet}, streams_);
     if (const std::vector<Problem> refusals = rollout.compare_secrets(); !refusals.empty()) return refuse(refusals);

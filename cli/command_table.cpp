@@ -125,6 +125,37 @@ void add_root(Options& options, std::string& root, const std::string& preset = "
                          preset});
 }
 
+void add_apply(Options& options, ApplyArguments& apply, const char* help, const char* allow_help) {
+  options.push_back({"--apply", &apply.is_asked, "", help, {.excludes = "--format"}});
+  options.push_back({"--dry-run", &apply.is_dry_run, "", "Make the checks, but change nothing", {.needs = "--apply"}});
+  options.push_back({"--allow", &apply.allowed, "WHAT", allow_help, {.needs = "--apply"}});
+}
+
+/// For the commands that stop tasks and log in to machines.
+void add_apply_on_machines(Options& options, ApplyArguments& apply) {
+  add_apply(options, apply, "Take the steps in the Swarm that the Docker client connects to",
+            "Accept the risk that a refusal names, such as SERVICE, data:SERVICE, unchecked:QUORUM, missing:NODE or "
+            "swarm; repeatable");
+  const OptionLimits applied{.needs = "--apply"};
+  options.push_back({"--check", &apply.checks, "COMMAND",
+                     "A command that succeeds on a machine once its member of a replicated store has caught up. It "
+                     "runs with sh, and gets the machine's name as $1; repeatable",
+                     applied});
+  options.push_back({"--timeout", &apply.timeout, "SECONDS", "Stop after this long without progress",
+                     {.preset = std::to_string(apply.timeout.value_or(0)), .needs = "--apply"}});
+  options.push_back({"--addresses", &apply.ssh.addresses, "FILE",
+                     "Addresses that replace those of the spec and the Swarm: a line NAME ADDRESS for each machine, "
+                     "CSV, or the output of tofu output -json",
+                     applied});
+  options.push_back({"--user", &apply.ssh.user, "NAME",
+                     "Log in as this user, instead of the spec's ssh_user or the user of DOCKER_HOST", applied});
+  options.push_back({"--jump", &apply.ssh.jump, "HOST",
+                     "Reach the private addresses through this jump host, [USER@]HOST[:PORT]", applied});
+  options.push_back({"--private", &apply.ssh.is_private, "", "Reach the private addresses directly", applied});
+  options.push_back({"--trust-new-hosts", &apply.ssh.trusts_new_hosts, "",
+                     "Accept the host keys of machines that ssh has not seen before", applied});
+}
+
 void add_plan(Options& options, Arguments& arguments) {
   PlanArguments& plan = std::get<PlanArguments>(arguments);
   add_spec(options, plan.spec);
@@ -478,15 +509,14 @@ void add_migrate(Options& options, Arguments& arguments) {
   MigrateArguments& migrate = std::get<MigrateArguments>(arguments);
   options.push_back({"FROM", &migrate.spec, "",
                      "The current layout: a spec or a snapshot; - reads standard input. Omit it with "
-                     "--live"});
+                     "--live or --apply"});
   options.push_back({"TO", &migrate.to, "", "The new layout: a spec or a snapshot", {.preset = kDefaultSpec}});
   options.push_back(
-      {"--live", &migrate.swarm.live, "", "Start from the Swarm that the Docker client connects to; changes nothing"});
+      {"--live", &migrate.swarm.live, "", "Start from the Swarm that the Docker client connects to"});
   options.push_back({"--context", &migrate.swarm.context, "NAME", kLiveContext});
   add_places(options, migrate.places);
-  options.push_back(choice("--format", migrate.format,
-                           "Output format; sh prints a script that runs the steps and supports --dry-run",
-                           {"text", "json", "sh"}));
+  options.push_back(choice("--format", migrate.format, kFormat, {"text", "json"}));
+  add_apply_on_machines(options, migrate.apply);
   add_root(options, migrate.root);
 }
 
@@ -507,13 +537,27 @@ void add_maintain(Options& options, Arguments& arguments) {
   MaintainArguments& maintain = std::get<MaintainArguments>(arguments);
   add_layout(options, maintain.spec, &maintain.swarm);
   add_stack_files(options, maintain.swarm, maintain.variables);
+  options.front().help += ". With --live or --apply, the spec of the running Swarm";
+  options.front().more.excludes.clear();
+  options[1].help = "Analyse the running Swarm that the Docker client connects to";
   add_places(options, maintain.places);
   options.push_back({"--engine", &maintain.engine, "VERSION",
                      "Plan an upgrade to this release of Docker Engine, such as 29.10.1, and say what it breaks"});
-  options.push_back(choice("--format", maintain.format,
-                           "Output format; sh prints a script that drains, reboots or upgrades the nodes and supports "
-                           "--dry-run",
-                           {"text", "json", "sh"}));
+  options.push_back(choice("--format", maintain.format, kFormat, {"text", "json"}));
+  add_apply_on_machines(options, maintain.apply);
+  const OptionLimits applied{.needs = "--apply"};
+  options.push_back({"--reboot", &maintain.reboots, "",
+                     "Reboot each drained machine: systemctl reboot, with sudo unless the user is root", applied});
+  options.push_back({"--run", &maintain.runs, "COMMAND",
+                     "Run this on each drained machine, such as an upgrade. It must be safe to repeat; repeatable",
+                     applied});
+  options.push_back({"--before", &maintain.befores, "COMMAND",
+                     "Run this on each machine before its drain, such as a switchover. It must be safe to repeat; "
+                     "repeatable",
+                     applied});
+  options.push_back({"--progress", &maintain.progress_file, "FILE",
+                     "The file that records what is done; it is removed at the end",
+                     {.preset = maintain.progress_file, .needs = "--apply"}});
   add_root(options, maintain.root);
 }
 
@@ -633,6 +677,12 @@ Arguments start_print(const char* what, const char* format) {
   return print;
 }
 Arguments start_stack() { return start_print("stack", "yaml"); }
+Arguments start_maintain() {
+  constexpr int kSlowReboot = 900;  // seconds
+  MaintainArguments maintain;
+  maintain.apply.timeout = kSlowReboot;
+  return maintain;
+}
 Arguments start_labels() { return start_print("labels", "sh"); }
 Arguments start_machines() { return start_print("machines", "text"); }
 Arguments start_bootstrap() { return start_print("bootstrap", "sh"); }
@@ -698,13 +748,13 @@ constexpr Example kDrift[] = {{"drift cluster.toml swarm.json", "how the Swarm d
                               {"drift cluster.toml --live", "exit with 1 if it does, in CI or cron", 0},
                               {"drift cluster.toml --live --format sh >fix.sh", "a script that fixes it", 0}};
 constexpr Example kMigrate[] = {{"migrate old.toml new.toml", "the steps, and what the Swarm tolerates after each", 0},
-                                {"migrate --live cluster.toml --format sh >migrate.sh", "a script that runs them", 0}};
+                                {"migrate cluster.toml --apply", "take them, starting from the running Swarm", 0}};
 constexpr Example kSuggest[] = {{"suggest centralized.toml", "where the managers should be", 0},
                                 {"suggest cluster.toml --write", "change the spec", 0},
                                 {"suggest --live --format toml >new.toml", "the best layout of a running Swarm", 0}};
 constexpr Example kMaintain[] = {{"maintain cluster.toml", "the order in which to reboot all nodes", 12},
                                  {"maintain --live --engine 29.10.1", "what this upgrade breaks, and its order", 0},
-                                 {"maintain --live --format sh >maintain.sh", "a script that does it", 0}};
+                                 {"maintain --apply --reboot", "reboot all nodes", 0}};
 constexpr Example kRebalance[] = {{"rebalance swarm.json", "unbalanced services, and the commands to fix them", 0},
                                   {"rebalance --live --format sh | sh", "run these commands", 0}};
 constexpr Example kInit[] = {{"init", "write cluster.toml, for the Compose file of this folder if it has one", 2},
@@ -744,7 +794,11 @@ constexpr OptionGroup kLintGroups[] = {
     kOutput, kFixes, kChecks, kInput, kSwarm};
 constexpr OptionGroup kFailureGroups[] = {kFailures, kOutput, kInput, kSwarm};
 constexpr OptionGroup kSuggestGroups[] = {{"Changes to the spec", "--write --new-site"}, kOutput, kInput, kSwarm};
-constexpr OptionGroup kMaintainGroups[] = {{"Upgrades", "--engine"}, kOutput, kInput, kSwarm};
+constexpr OptionGroup kApply{"Changes to the Swarm", "--apply --dry-run --allow --check --timeout"};
+constexpr OptionGroup kSsh{"SSH", "--addresses --user --jump --private --trust-new-hosts"};
+constexpr OptionGroup kMigrateGroups[] = {kApply, kSsh, kOutput, kInput, kSwarm};
+constexpr OptionGroup kMaintainGroups[] = {
+    kApply, {"Work on each machine", "--reboot --run --before --engine --progress"}, kSsh, kOutput, kInput, kSwarm};
 constexpr OptionGroup kRehearseGroups[] = {
     kFailures,
     {"Your application", "--images --probe --write --read --secret --config --wait"},
@@ -778,9 +832,9 @@ constexpr std::array<CommandEntry, 24> kCommands{{
     {kLook, "dns", "Print which load balancers clients get from DNS", start<DnsArguments>, add_dns, kDns},
     {kOperate, "drift", "Print how a running Swarm differs from its spec, and the fixes", start<DriftArguments>,
      add_drift, kDrift},
-    {kOperate, "migrate", "Print safe steps from one layout to another", start<MigrateArguments>, add_migrate,
-     kMigrate},
-    {kOperate, "maintain", "Print a safe order to reboot or upgrade all nodes", start<MaintainArguments>, add_maintain,
+    {kOperate, "migrate", "Change the nodes to another layout in safe steps, or print them", start<MigrateArguments>,
+     add_migrate, kMigrate, kMigrateGroups},
+    {kOperate, "maintain", "Reboot or upgrade all nodes in a safe order, or print it", start_maintain, add_maintain,
      kMaintain, kMaintainGroups},
     {kOperate, "rebalance", "Print the updates that spread the tasks evenly again", start<RebalanceArguments>,
      add_rebalance, kRebalance},

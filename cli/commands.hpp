@@ -34,6 +34,10 @@ ExitCode command(const SchemaArguments& arguments, Streams& streams);
 ExitCode command(const CompletionArguments& arguments, Streams& streams);
 ExitCode command(const CompleteArguments& arguments, Streams& streams);
 
+/// These are the commands with --apply, in surroundings that a test can replace.
+ExitCode apply_steps(const MigrateArguments& arguments, const Surroundings& around, Streams& streams);
+ExitCode apply_steps(const MaintainArguments& arguments, const Surroundings& around, Streams& streams);
+
 /// Reports why a spec is invalid, on the error stream; returns exit code 2.
 ExitCode report_invalid(std::span<const planner::text::Finding> findings, const planner::text::Sources& sources,
                         Streams& streams);

@@ -119,23 +119,6 @@ void add_stacks(SpecWithValues& values, DeployInput& input) {
   }
 }
 
-planner::deploy::SpecFacts facts_of_spec(const planner::rules::Facts& facts) {
-  namespace model = planner::model;
-  const model::Topology& topology = facts.cluster.topology;
-  planner::deploy::SpecFacts spec{facts.file, facts.cluster.swarm_id};
-  spec.secret_variables = planner::stackfile::variables_of_secrets(facts.cluster);
-  const std::vector<std::string> levels = model::level_labels(topology);
-  for (const model::PoolIndex pool : topology.pools.indices())
-    for (const auto& [key, value] : model::labels_of_pool(topology, pool, levels)) spec.labels.insert(key);
-  for (const model::DataQuorum& quorum : facts.cluster.quorums)
-    for (const std::string& name : quorum.services)
-      if (!quorum.suspected) spec.members.insert(model::name_in_swarm(facts.cluster, name));
-  spec.has_one_zone = std::ranges::count(topology.places, model::Level::zone, &model::Place::level) == 1;
-  spec.has_one_region = std::ranges::count(topology.places, model::Level::region, &model::Place::level) == 1;
-  spec.mtu = facts.stack.mtu;
-  return spec;
-}
-
 std::vector<std::string> hosts_of_managers(const planner::model::Cluster& cluster) {
   std::vector<std::string> hosts;
   const std::string& user = cluster.network.ssh_user;
@@ -198,7 +181,7 @@ void read_spec_and_names(const DeployArguments& arguments, DeployInput& input, S
   const planner::model::Cluster& cluster = values.report.facts.cluster;
   request.shared.insert(request.shared.end(), cluster.shared.begin(), cluster.shared.end());
   add_stacks(values, input);
-  request.spec = facts_of_spec(values.report.facts);
+  request.spec = planner::deploy::facts_of_spec(values.report.facts.file, values.report.facts.cluster, values.report.facts.stack);
   request.command = command_with(specs, arguments);
   input.managers = hosts_of_managers(cluster);
 

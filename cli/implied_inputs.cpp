@@ -23,7 +23,12 @@ bool take_default_spec(const std::function<bool(const char*)>& is_given, Argumen
     drift->dump = std::exchange(drift->spec, kDefaultSpec);
     return true;
   }
+  if (auto* maintain = std::get_if<MaintainArguments>(&arguments); maintain != nullptr && maintain->apply.is_asked) {
+    maintain->swarm.live = true;  // The command looks for the default spec itself, because it works without one.
+    return false;
+  }
   if (auto* migrate = std::get_if<MigrateArguments>(&arguments)) {
+    migrate->swarm.live = migrate->swarm.live || migrate->apply.is_asked;
     if (is_blank("FROM", migrate->spec) || is_given("TO")) return false;
     if (!lacks_spec_beside_swarm(migrate->spec, migrate->to, migrate->swarm)) return false;
     (migrate->swarm.asked() ? migrate->spec : migrate->to) = kDefaultSpec;

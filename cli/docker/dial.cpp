@@ -34,6 +34,29 @@ std::string host_of(const std::string& context, std::vector<std::string> client)
   return outcome.ok() ? outcome.out.substr(0, outcome.out.find('\n')) : "";
 }
 
+std::optional<SshHost> parse_ssh_host(const std::string& host) {
+  constexpr std::string_view kScheme = "ssh://";
+  if (!host.starts_with(kScheme)) return std::nullopt;
+  SshHost parsed{.name = host.substr(kScheme.size())};
+  if (const std::size_t at = parsed.name.find('@'); at != std::string::npos) {
+    parsed.user = parsed.name.substr(0, at);
+    parsed.name.erase(0, at + 1);
+    if (!is_plain_word(parsed.user)) return std::nullopt;
+  }
+  if (const std::size_t colon = parsed.name.find(':'); colon != std::string::npos) {
+    parsed.port = parsed.name.substr(colon + 1);
+    parsed.name.erase(colon);
+    if (!is_plain_word(parsed.port)) return std::nullopt;
+  }
+  return is_plain_word(parsed.name) ? std::optional(std::move(parsed)) : std::nullopt;
+}
+
+std::vector<std::string> client_for(const std::string& context) {
+  std::vector<std::string> client{find_docker()};
+  if (!context.empty()) client.insert(client.end(), {"--context", context});
+  return client;
+}
+
 }  // namespace
 
 std::string find_docker() {
@@ -43,27 +66,22 @@ std::string find_docker() {
   return program;
 }
 
+std::optional<SshHost> ssh_host_of(const std::string& context) {
+  return parse_ssh_host(host_of(context, client_for(context)));
+}
+
 std::optional<std::vector<std::string>> ssh_arguments(const std::string& host) {
-  constexpr std::string_view kScheme = "ssh://";
-  if (!host.starts_with(kScheme)) return std::nullopt;
-  std::string name = host.substr(kScheme.size());
+  const std::optional<SshHost> parsed = parse_ssh_host(host);
+  if (!parsed) return std::nullopt;
   std::vector<std::string> words;
-  if (const std::size_t at = name.find('@'); at != std::string::npos) {
-    words.insert(words.end(), {"-l", name.substr(0, at)});
-    name.erase(0, at + 1);
-  }
-  if (const std::size_t colon = name.find(':'); colon != std::string::npos) {
-    words.insert(words.end(), {"-p", name.substr(colon + 1)});
-    name.erase(colon);
-  }
-  words.insert(words.end(), {"-T", "--", name, "docker", "system", "dial-stdio"});
-  if (!std::ranges::all_of(words, is_plain_word)) return std::nullopt;
+  if (!parsed->user.empty()) words.insert(words.end(), {"-l", parsed->user});
+  if (!parsed->port.empty()) words.insert(words.end(), {"-p", parsed->port});
+  words.insert(words.end(), {"-T", "--", parsed->name, "docker", "system", "dial-stdio"});
   return words;
 }
 
 Command dial_command(const std::string& context) {
-  std::vector<std::string> client{find_docker()};
-  if (!context.empty()) client.insert(client.end(), {"--context", context});
+  std::vector<std::string> client = client_for(context);
   std::optional<std::vector<std::string>> words = ssh_arguments(host_of(context, client));
   if (const std::string ssh = program_in_path("ssh"); words && !ssh.empty()) {
     words->insert(words->begin(), ssh);

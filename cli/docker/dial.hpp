@@ -12,6 +12,14 @@ inline namespace docker_api {
 /// Returns the path of the Docker client. Throws Error with exit code 3 if it is not in PATH.
 std::string find_docker();
 
+/// The user and the port may be empty.
+struct SshHost {
+  std::string user = {}, name = {}, port = {};
+};
+
+/// Returns nullopt unless the client reaches the engine of the context as "ssh://user@name:22".
+std::optional<SshHost> ssh_host_of(const std::string& context);
+
 /// Returns the arguments with which the client would run ssh for a host such as "ssh://user@name:22". Returns nullopt
 /// for any other form, which is left to the client.
 std::optional<std::vector<std::string>> ssh_arguments(const std::string& host);

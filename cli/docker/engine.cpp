@@ -51,7 +51,9 @@ std::string as_one_line(const std::string& text) {
 
 }  // namespace
 
-Engine::Engine(const std::string& context) : dial_stdio_(dial_command(context)) { dial(); }
+Engine::Engine(const std::string& context) : Engine(dial_command(context)) {}
+
+Engine::Engine(Command dial_stdio) : dial_stdio_(std::move(dial_stdio)) { dial(); }
 
 /// The ping goes out at once, because an engine closes a connection that stays unused.
 void Engine::dial() {

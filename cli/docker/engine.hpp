@@ -28,6 +28,8 @@ class Engine {
   /// Starts to connect, and does not wait, so that an ssh login overlaps with other work. An empty `context` means the
   /// client's current one. Throws Error with exit code 3 if docker is not in PATH.
   explicit Engine(const std::string& context);
+  /// The standard input and output of this command are the connection.
+  explicit Engine(Command dial_stdio);
 
   /// Waits for the engine, and returns its newest version of the API, such as "1.41". All requests use that version.
   /// Throws Error with exit code 3 and the cause if the engine cannot be reached.

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <map>
 
-#include "planner/analysis/failure/approved_state.hpp"
+#include "planner/analysis/failure/service_moves.hpp"
 #include "planner/analysis/failure/promise.hpp"
 #include "planner/analysis/failure/reach.hpp"
 #include "planner/analysis/failure/stop_search.hpp"
@@ -165,7 +165,7 @@ StopRisks stop_risks(const model::Cluster& cluster, const ServiceNeeds& needs) {
     if (!service.is_global() && !model::is_run_once(service) && service.count() > 0 &&
         service.restart_condition() == "none")
       risks.not_replaced.push_back(service.name);
-  for (const ApprovedService& service : approved_state(cluster, needs.stack(), needs.application()).services)
+  for (const ServiceMoves& service : find_service_moves(cluster, needs.stack(), needs.application()))
     if (service.has_data && service.may_be_misplaced()) risks.data_left.push_back(service.name);
   return risks;
 }

@@ -40,7 +40,10 @@ class StepList {
     if (!result_.held_back.empty()) changes.resize(lost);
     for (std::size_t i = 0; i < lost; ++i) add_role_change(changes[i], false);
     for (std::size_t host = 0; host < hosts().size(); ++host)
-      if (must_join(host, changes)) add_join(host);
+      if (must_join(host, changes))
+        add_join(host);
+      else if (has_just_joined(host))
+        add_harmless_label(host);
     for (std::size_t i = lost; i < changes.size(); ++i)
       add_role_change(changes[i], changes[i].promote != result_.all.machines[changes[i].machine].after);
     std::vector<std::size_t> losing_tasks;
@@ -48,7 +51,7 @@ class StepList {
       if (!hosts()[host].scaled && !keeps_old_role(host, changes) && !add_harmless_label(host))
         losing_tasks.push_back(host);
     for (const std::size_t host : losing_tasks) add_task_stopping_steps(host);
-    result_.approved = workload_.approved();
+    result_.moves = workload_.moves();
     result_.resized = resized_hosts(hosts(), from_, to_);
     if (to_.dump == nullptr && !chooses_roles(to_.cluster))
       result_.why_drained =
@@ -104,6 +107,13 @@ class StepList {
 
   bool must_join(std::size_t host, const std::vector<roles::RoleChange>& changes) const {
     return !hosts()[host].from || (hosts()[host].down && result_.all.machines[host].after && !changes.empty());
+  }
+
+  /// An interrupted migration leaves such a node, which must take tasks before the roles change, as after its join.
+  bool has_just_joined(std::size_t host) const {
+    const NodeState& state = workload_.state(host);
+    return !hosts()[host].down && !result_.all.machines[host].before && state.attributes.labels.empty() &&
+           state.availability == model::Availability::drain;
   }
 
   void add_stage(roles::Members members) {

@@ -81,8 +81,8 @@ struct Migration {
   /// Says what the limited search for the order of role changes has proved: `nothing`, that no order has fewer exposed
   /// stages (`fewest_exposed`), or also that no equally safe order is shorter (`fewest_changes`).
   roles::Proved proved = roles::Proved::fewest_changes;
-  /// The generated script compares the Swarm with this expected state of the start's services before a risky step.
-  failure::ApprovedState approved = {};
+  /// The list says how the tasks of the start's services can move.
+  std::vector<failure::ServiceMoves> moves = {};
   /// The CPUs or memory of these hosts must change, which no step does.
   std::vector<std::string> resized = {};
   /// This text is why_managers_drain's, and the first of the notes unless it is empty.

@@ -88,7 +88,7 @@ class Notes {
     for (const MigrationStep& step : migration_.steps)
       if (step.action == Action::drain) drained.insert(step.effect.stopped.begin(), step.effect.stopped.end());
     std::vector<std::string> limited, unchecked;
-    for (const failure::ApprovedService& service : migration_.approved.services) {
+    for (const failure::ServiceMoves& service : migration_.moves) {
       const std::string name = stackfile::deployed_name(from_.stack.name, service.name);
       if (!drained.contains(name) || service.waits_for_tasks() ||
           service.requirement != failure::ServiceRequirement::needed)
@@ -97,11 +97,11 @@ class Notes {
       if (service.starts_first) unchecked.push_back(name);
     }
     add(limited,
-        "A drain counts as a restart, and the restart policy of {} limits restarts. The script would move the tasks "
+        "A drain counts as a restart, and the restart policy of {} limits restarts. --apply would move the tasks "
         "by a forced update instead, but stops there without a health check or an update delay. Add one of them "
-        "first, or give it --allow update:SERVICE.");
+        "first, or pass --allow update:SERVICE.");
     add(unchecked,
-        "With a health check, the script would move {} without a gap. If the image has one, give it --allow "
+        "With a health check, --apply would move {} without a gap. If the image has one, pass --allow "
         "update:SERVICE.");
   }
 
@@ -162,8 +162,7 @@ class Notes {
           "0.3.0 and earlier closes it: if you use that, plan again and run the new one.");
     if (!known && (has(Action::drain) || has(Action::demote) || has(Action::promote)))
       notes.emplace_back(
-          "Neither layout lists services, so the plan does not judge them. The script takes every writable mount "
-          "for data, and needs every service to be complete before and after each step.");
+          "Neither layout lists services, so the plan does not judge them. --apply judges those that run.");
     if (!to_.cluster.services.empty() && known && to_.dump == nullptr && !migration_.steps.empty())
       notes.push_back(
           fmt::format("The steps change nodes only, and Swarm moves no task to a new node by itself. Afterwards deploy "

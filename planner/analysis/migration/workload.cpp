@@ -49,7 +49,7 @@ bool is_irreplaceable(const Part& part, bool sealed) {
 
 /// Returns whether the outcome forbids the step. As in `simulate`, a tool counts only if it is certain to stop. So does
 /// a member of a quorum that survives, because its node never comes back. The order of role changes keeps the quorum of
-/// the managers, and the script avoids using up restart attempts.
+/// the managers, and --apply avoids using up restart attempts.
 bool holds_back(const PartOutcome& hit) {
   const Part& part = *hit.part;
   if (hit.outcome.cause == Cause::no_managers || hit.outcome.cause == Cause::attempts) return false;
@@ -294,22 +294,15 @@ void Workload::apply(std::size_t host, NodeState next) {
   nodes_[host] = std::move(next);
 }
 
-failure::ApprovedState Workload::approved() const {
+std::vector<failure::ServiceMoves> Workload::moves() const {
   if (&base_ != &from_) return {};
-  failure::ApprovedState state = failure::approved_state(from_.cluster, from_.stack, start_);
-  for (failure::ApprovedService& service : state.services) {
-    service.pinning.reset();  // No node comes back.
-    if (!service.has_data && !keeping_data_.contains(stackfile::deployed_name(from_.stack.name, service.name)))
-      continue;
-    service.mounts.reset();
-    service.interchangeable = service.updatable = service.starts_first = false;
+  std::vector<failure::ServiceMoves> all = failure::find_service_moves(from_.cluster, from_.stack, start_);
+  for (failure::ServiceMoves& service : all) {
+    service.pin = failure::Pin::none;  // No node comes back.
+    if (keeping_data_.contains(stackfile::deployed_name(from_.stack.name, service.name)))
+      service.moves_freely = service.interchangeable = service.updatable = service.starts_first = false;
   }
-  // A step that takes the host of a member is held back, so these members always stay.
-  for (failure::ApprovedQuorum& quorum : state.quorums)
-    quorum.must_stay_up -=
-        static_cast<int>(std::erase_if(quorum.members, [](const auto& member) { return member.service.empty(); }));
-  std::erase_if(state.quorums, [](const failure::ApprovedQuorum& quorum) { return quorum.members.empty(); });
-  return state;
+  return all;
 }
 
 }  // namespace planner::migration

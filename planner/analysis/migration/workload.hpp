@@ -16,7 +16,7 @@
 #include <vector>
 
 #include "planner/analysis/application/verdict.hpp"
-#include "planner/analysis/failure/approved_state.hpp"
+#include "planner/analysis/failure/service_moves.hpp"
 #include "planner/analysis/migration/hosts.hpp"
 #include "planner/analysis/migration/swarm_between.hpp"
 
@@ -71,10 +71,9 @@ class Workload {
   /// Makes that change, so that later predictions build on it.
   void apply(std::size_t host, NodeState next);
 
-  /// Returns the replica counts, mounts and quorums of the start's services. The migration script checks the running
-  /// Swarm against them before a step such as a drain. Call it after the last apply(), because a new node may be one on
-  /// which a task would lack its data.
-  failure::ApprovedState approved() const;
+  /// Says how the tasks of the start's services can move. Call it after the last apply(), because a new node may be one
+  /// on which a task would lack its data.
+  std::vector<failure::ServiceMoves> moves() const;
 
  private:
   struct TrackedService {

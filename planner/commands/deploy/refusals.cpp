@@ -28,20 +28,16 @@ void check_readable(const Check& check) {
       for (const Problem& problem : stack.problems) check.refuse(problem);
 }
 
+std::string swarm_id_line(const Swarm& swarm) { return fmt::format("swarm_id = \"{}\"", swarm.id); }
+
 void check_swarm_id(const Check& check) {
-  if (!check.request.spec || !check.request.spec->swarm_id.empty()) return;
-  const std::string line = fmt::format("swarm_id = \"{}\"", check.swarm.id);
-  const std::string& file = check.request.spec->file;
+  const std::optional<Problem> problem = unnamed_swarm(check.request, check.swarm);
+  if (!problem) return;
   if (changes_running_service(check.changes))
-    check.refuse(
-        {"",
-         fmt::format("{} has no swarm_id, so this deploy might change the services of another environment.", file),
-         fmt::format("If {} is a manager of the right Swarm, add this line to the table [cluster]:\n  {}",
-                     check.swarm.manager, line),
-         {"swarm"}});
-  else if (!check.request.allowed.contains("swarm"))
-    check.note(
-        fmt::format("before you change a running service, add this line to the table [cluster] of {}: {}", file, line));
+    check.refuse(*problem);
+  else
+    check.note(fmt::format("before you change a running service, add this line to the table [cluster] of {}: {}",
+                           check.request.spec->file, swarm_id_line(check.swarm)));
 }
 
 /// The engine passes on the error code of a registry only in words.
@@ -192,6 +188,15 @@ std::optional<Problem> other_swarm(const Request& request, const Swarm& swarm) {
                  fmt::format("{} is a manager of the Swarm {}, but {} has swarm_id = \"{}\".", swarm.manager, swarm.id,
                              request.spec->file, request.spec->swarm_id),
                  "Connect to the right Swarm, or correct swarm_id.",
+                 {"swarm"}};
+}
+
+std::optional<Problem> unnamed_swarm(const Request& request, const Swarm& swarm) {
+  if (!request.spec || request.may_change_services()) return std::nullopt;
+  return Problem{"",
+                 fmt::format("{} has no swarm_id, so this command might change another environment.", request.spec->file),
+                 fmt::format("If {} is a manager of the right Swarm, add this line to the table [cluster]:\n  {}",
+                             swarm.manager, swarm_id_line(swarm)),
                  {"swarm"}};
 }
 

@@ -17,6 +17,9 @@ Changes plan_wait(const Request& request, const Swarm& swarm);
 /// Returns the refusal if the spec names another Swarm.
 std::optional<Problem> other_swarm(const Request& request, const Swarm& swarm);
 
+/// Returns the refusal if the spec names no Swarm. It applies only to a command that changes what runs.
+std::optional<Problem> unnamed_swarm(const Request& request, const Swarm& swarm);
+
 /// Returns the note for a secret that only a deploy can compare.
 std::string uncompared_words(const ObjectChange& secret);
 

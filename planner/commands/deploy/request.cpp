@@ -5,8 +5,11 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "planner/base/model/node_labels.hpp"
+#include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/base64.hpp"
 #include "planner/base/text/nearest.hpp"
+#include "planner/input/stackfile/secret_variables.hpp"
 
 namespace planner::deploy {
 namespace {
@@ -71,6 +74,22 @@ std::string service_meant(const Request& request, const std::string& name) {
         if (service.name == name) return names.back();
       }
   return std::string(text::nearest(name, std::vector<std::string_view>(names.begin(), names.end())));
+}
+
+SpecFacts facts_of_spec(const std::string& file, const model::Cluster& cluster, const stackfile::Stack& stack) {
+  const model::Topology& topology = cluster.topology;
+  SpecFacts spec{file, cluster.swarm_id};
+  spec.secret_variables = stackfile::variables_of_secrets(cluster);
+  const std::vector<std::string> levels = model::level_labels(topology);
+  for (const model::PoolIndex pool : topology.pools.indices())
+    for (const auto& [key, value] : model::labels_of_pool(topology, pool, levels)) spec.labels.insert(key);
+  for (const model::DataQuorum& quorum : cluster.quorums)
+    for (const std::string& name : quorum.services)
+      if (!quorum.suspected) spec.members.insert(model::name_in_swarm(cluster, name));
+  spec.has_one_zone = std::ranges::count(topology.places, model::Level::zone, &model::Place::level) == 1;
+  spec.has_one_region = std::ranges::count(topology.places, model::Level::region, &model::Place::level) == 1;
+  spec.mtu = stack.mtu;
+  return spec;
 }
 
 std::vector<std::string> unknown_names(const Request& request) {

@@ -11,6 +11,7 @@
 #include "planner/commands/deploy/stages.hpp"
 #include "planner/commands/deploy/swarm.hpp"
 #include "planner/input/stackfile/stack_file.hpp"
+#include "planner/input/stackfile/stack.hpp"
 
 namespace planner::deploy {
 
@@ -83,6 +84,8 @@ struct SpecFacts {
   std::optional<int> mtu = {};
   std::map<std::string, std::string> secret_variables = {};  // Compose takes the secret with this name from this one.
 };
+
+SpecFacts facts_of_spec(const std::string& file, const model::Cluster& cluster, const stackfile::Stack& stack);
 
 enum class Resolve : std::uint8_t {
   /// Like `always`, but a data store keeps its digest.

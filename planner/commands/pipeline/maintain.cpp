@@ -5,9 +5,8 @@
 #include <tuple>
 #include <utility>
 
-#include "planner/base/model/service_origin.hpp"
-#include "planner/base/text/wording.hpp"
 #include "planner/commands/pipeline/asked_labels.hpp"
+#include "planner/commands/pipeline/beside_spec.hpp"
 #include "planner/commands/pipeline/find_hazards.hpp"
 #include "planner/commands/pipeline/open_running.hpp"
 #include "planner/commands/pipeline/rebalance_swarm.hpp"
@@ -84,51 +83,41 @@ changes::PlannedMaintenance plan_order(const migration::Side& layout) {
                                          needs.application()};
   for (failure::ForceUpdate& update : maintained.order.spread_again)
     if (layout.dump != nullptr) add_stopped_update(update, *layout.dump);
-  maintained.approved = failure::approved_state(cluster, layout.stack, maintained.application);
+  maintained.moves = failure::find_service_moves(cluster, layout.stack, maintained.application);
   return maintained;
-}
-
-/// A script needs the real nodes, and must spare all that runs on them.
-std::optional<text::Finding> refuse_script(const Opened& opened, std::string_view file) {
-  if (opened.cluster->stacks.size() > 1 && model::find_stack(*opened.cluster, "") != nullptr)
-    return text::Finding{.rule = "invalid-value",
-                         .message = "a script for several stacks needs the name of each of them",
-                         .file = std::string(file),
-                         .help = "give every file with --stack NAME=FILE"};
-  if (opened.cluster->has_layout() && opened.left_out.empty()) return std::nullopt;
-  const bool alone = !opened.cluster->has_layout();
-  return text::Finding{
-      .rule = "invalid-value",
-      .message = alone ? "a script needs the nodes of the Swarm, and a stack file does not show them"
-                       : "a script would not spare the services that are not in the stack files: " +
-                             text::enumerate(opened.left_out),
-      .file = std::string(file),
-      .help = alone ? "name the output of docker node ls or of swarmplan snapshot in front of the stack file"
-                    : "leave the stack files out"};
 }
 
 }  // namespace
 
-StepsAnswer maintain(const NamedText& layout, const std::string& engine, const StepsWanted& wanted,
-                     const model::InputFiles& inputs) {
+changes::PlannedMaintenance plan_maintenance(const Opened& opened, const migration::Side& layout,
+                                             const std::string& engine, const model::InputFiles& inputs) {
+  changes::PlannedMaintenance maintained = plan_order(layout);
+  if (engine.empty()) return maintained;
+  maintained.upgrade = plan_upgrade(opened, engine, layout.file, inputs);
+  leave_out_upgraded(maintained.order, layout.cluster.topology, engine);
+  return maintained;
+}
+
+StepsAnswer maintain(const NamedText& layout, const std::optional<NamedText>& spec, const std::string& engine,
+                     const StepsWanted& wanted, const model::InputFiles& inputs) {
   Opened opened = open_running(layout.text, layout.name, inputs);
   if (std::vector<text::Finding> refused = refuse_steps(opened, layout.name, true); !refused.empty())
     return {std::move(refused)};
-  if (std::optional<text::Finding> refused = refuse_script(opened, layout.name); refused && wanted.format == "sh")
-    return {{std::move(*refused)}};
+  if (spec) {
+    const Opened planned = open_layout(spec->text, spec->name, inputs);
+    if (std::vector<text::Finding> refused = refuse_steps(planned, spec->name, false); !refused.empty())
+      return {std::move(refused)};
+    opened = open_beside_spec(std::move(*opened.dump), *planned.cluster, inputs);
+    if (!opened.cluster) return {std::move(opened.errors)};
+  }
   stackfile::Stack stack = stackfile::make_stack(*opened.cluster);
   treat_labels_as_pins(*opened.cluster);
   find_hazards_of_stops(*opened.cluster, stack, inputs);
   const migration::Side side{std::string(layout.name), *opened.cluster, stack, opened.dump ? &*opened.dump : nullptr};
-  changes::PlannedMaintenance maintained = plan_order(side);
+  changes::PlannedMaintenance maintained = plan_maintenance(opened, side, engine, inputs);
   maintained.command = wanted.command;
-  if (!engine.empty()) {
-    maintained.upgrade = plan_upgrade(opened, engine, layout.name, inputs);
-    leave_out_upgraded(maintained.order, opened.cluster->topology, engine);
-  }
   return {{},
           wanted.format == "json" ? changes::emit_maintenance_json(maintained).text()
-          : wanted.format == "sh" ? changes::emit_maintenance_script(maintained).text()
                                   : changes::emit_maintenance_text(maintained, wanted.columns).text(),
           true};
 }

@@ -3,9 +3,9 @@
 #include <utility>
 
 #include "planner/analysis/drift/drift.hpp"
-#include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/commands/pipeline/assess.hpp"
+#include "planner/commands/pipeline/beside_spec.hpp"
 #include "planner/commands/pipeline/find_hazards.hpp"
 #include "planner/commands/pipeline/swarm_steps.hpp"
 #include "planner/input/live/manager_trouble.hpp"
@@ -13,22 +13,6 @@
 
 namespace planner::pipeline {
 namespace {
-
-/// A dump cannot declare a quorum, so it takes those of the spec whose services all run in it.
-void adopt_quorums(model::Cluster& running, const model::Cluster& planned) {
-  for (model::DataQuorum quorum : planned.quorums) {
-    for (std::string& service : quorum.services) service = model::name_in_swarm(planned, service);
-    const auto runs = [&](const std::string& name) {
-      return std::ranges::count(running.services, name, &model::Service::name) > 0;
-    };
-    if (quorum.assumed || quorum.services.empty() || !std::ranges::all_of(quorum.services, runs)) continue;
-    quorum.unseen += static_cast<int>(std::exchange(quorum.members, {}).size());
-    std::erase_if(running.quorums, [&](const model::DataQuorum& other) {
-      return other.assumed && std::ranges::find_first_of(other.services, quorum.services) != other.services.end();
-    });
-    running.quorums.push_back(std::move(quorum));
-  }
-}
 
 /// FROM is usually a copy of the spec, whose file name says nothing about the stack. So it is read as if its file had
 /// the name of TO, which a `name` in it still overrides. The extension keeps it apart from a base of that name.
@@ -75,6 +59,17 @@ std::vector<text::Finding> refuse_steps(const Opened& opened, std::string_view f
   return {};
 }
 
+std::vector<text::Finding> refuse_other_machines(const migration::Side& from, const migration::Side& to) {
+  const std::string why = migration::host_identity_conflict(from, to);
+  if (why.empty()) return {};
+  return {{.rule = "invalid-value",
+           .message = why + ": nodes are matched by host name, so the steps would reach the wrong machine",
+           .file = to.file,
+           .help = "give each machine that stays the same name and address in both layouts, and each new machine "
+                   "a name and an address of its own. A node cannot change its address in a Swarm: migrate to a "
+                   "layout without it, so that it leaves, and then to one in which it joins with the new address"}};
+}
+
 StepsAnswer migrate(const NamedText& from, const NamedText& to, const StepsWanted& wanted,
                     const model::InputFiles& inputs) {
   Opened start = open_layout(from.text, from.name, inputs);
@@ -87,23 +82,18 @@ StepsAnswer migrate(const NamedText& from, const NamedText& to, const StepsWante
     if (Opened renamed = open_with_default_name(from, target.cluster->name, inputs);
         renamed.cluster && renamed.compose.empty())
       start = std::move(renamed);
-  if (start.dump) adopt_quorums(*start.cluster, *target.cluster);
+  if (start.dump) start = open_beside_spec(std::move(*start.dump), *target.cluster, inputs);
+  if (!start.cluster) return {std::move(start.errors)};
   stackfile::Stack running = stackfile::make_stack(*start.cluster);
   find_hazards_of_stops(*start.cluster, running, inputs);
   const stackfile::Stack planned = stackfile::make_stack(*target.cluster);
   const migration::Side before{std::string(from.name), *start.cluster, running, start.dump ? &*start.dump : nullptr};
   const migration::Side after{std::string(to.name), *target.cluster, planned, target.dump ? &*target.dump : nullptr};
-  if (const std::string why = migration::host_identity_conflict(before, after); !why.empty())
-    return {{{.rule = "invalid-value",
-              .message = why + ": nodes are matched by host name, so the steps would reach the wrong machine",
-              .file = std::string(to.name),
-              .help = "give each machine that stays the same name and address in both layouts, and each new machine "
-                      "a name and an address of its own. A node cannot change its address in a Swarm: migrate to a "
-                      "layout without it, so that it leaves, and then to one in which it joins with the new address"}}};
+  if (std::vector<text::Finding> refused = refuse_other_machines(before, after); !refused.empty())
+    return {std::move(refused)};
   const changes::PlannedMigration migrated{before, after, migration::plan_migration(before, after), wanted.command};
   return {{},
           wanted.format == "json" ? changes::emit_migration_json(migrated).text()
-          : wanted.format == "sh" ? changes::emit_migration_script(migrated).text()
                                   : changes::emit_migration_text(migrated, wanted.columns).text(),
           migrated.plan.is_complete()};
 }

@@ -3,20 +3,22 @@
 // and `maintain`. Their inputs are layouts. A layout is a spec (a TOML file that describes a Swarm) or a dump (saved
 // output of Docker about a running Swarm). A NamedText has the name and the content of such a file. `inputs` supplies
 // the user's stack files and variables, and reads the files that a layout refers to.
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/commands/pipeline/compare_swarm.hpp"
+#include "planner/output/changes/maintenance_formats.hpp"
 
 namespace planner::pipeline {
 
 /// StepsWanted says how to print the steps.
 struct StepsWanted {
-  /// The format is "text", "json" or "sh".
+  /// The format is "text" or "json".
   std::string format = "text";
-  /// The output quotes this command line, which is the user's without --format.
+  /// The text offers this command line, which carries out the steps.
   std::string command = {};
   /// Text is wrapped to this width.
   int columns = text::kPageWidth;
@@ -36,8 +38,16 @@ StepsAnswer migrate(const NamedText& from, const NamedText& to, const StepsWante
                     const model::InputFiles& inputs = {});
 
 /// Plans an upgrade of all nodes to the Docker Engine version `engine`, or a reboot of all nodes if `engine` is empty.
-StepsAnswer maintain(const NamedText& layout, const std::string& engine, const StepsWanted& wanted,
-                     const model::InputFiles& inputs = {});
+/// With `spec`, the layout must be a dump, which gets the declarations of that spec.
+StepsAnswer maintain(const NamedText& layout, const std::optional<NamedText>& spec, const std::string& engine,
+                     const StepsWanted& wanted, const model::InputFiles& inputs = {});
+
+/// Plans the same for a layout that is open already. The result refers to `layout`, which refers to `opened`.
+changes::PlannedMaintenance plan_maintenance(const Opened& opened, const migration::Side& layout,
+                                             const std::string& engine, const model::InputFiles& inputs);
+
+/// Returns an error if the layouts give one name to different machines, or two names to one machine.
+std::vector<text::Finding> refuse_other_machines(const migration::Side& from, const migration::Side& to);
 
 /// Returns the errors that rule out any steps for a layout, such as a lost quorum, or an empty list. `opened` is the
 /// result of parsing the layout `file`: a model of the Swarm, or errors. `start` is true if the layout is the current

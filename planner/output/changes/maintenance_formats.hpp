@@ -1,13 +1,13 @@
 #pragma once
-// Prints the result of `swarmplan maintain`, the order in which to reboot or upgrade all nodes of a Swarm, as text, as
-// JSON and as a shell script. The order is a list of batches, and the nodes of one batch may be down at the same time.
-// Terminal, JsonText and Shell are strings that are escaped for a terminal, as JSON and as shell code.
+// Prints the result of `swarmplan maintain`, the order in which to reboot or upgrade all nodes of a Swarm, as text and
+// as JSON. The order is a list of batches, and the nodes of one batch may be down at the same time. Terminal and
+// JsonText are strings that are escaped for a terminal and as JSON.
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "planner/analysis/application/application.hpp"
-#include "planner/analysis/failure/approved_state.hpp"
+#include "planner/analysis/failure/service_moves.hpp"
 #include "planner/analysis/failure/reboot_order.hpp"
 #include "planner/analysis/migration/hosts.hpp"
 #include "planner/analysis/migration/upgrade.hpp"
@@ -24,28 +24,23 @@ struct PlannedMaintenance {
   failure::RebootOrder order;
   /// The application lists the parts that must keep working, such as each service and the managers.
   application::Application application;
-  /// The order is safe for these services and replicated stores. The script checks that the running Swarm still matches
-  /// them.
-  failure::ApprovedState approved = {};
+  /// The list says how the tasks of each service can move.
+  std::vector<failure::ServiceMoves> moves = {};
   /// An upgrade has a target release of Docker Engine and known risks. The value is nullopt for a plain reboot.
   std::optional<migration::Upgrade> upgrade = {};
-  /// The text repeats this swarmplan command line, which has no --format, to tell the user how to get the script.
+  /// The text offers this command line, which carries out the order.
   std::string command = {};
 
   /// Returns true if the input describes the services, and not only the nodes.
-  bool knows_services() const { return !approved.services.empty(); }
+  bool knows_services() const { return !moves.empty(); }
 };
 
-/// Describes the maintenance in a Story, a document of sections and paragraphs that is wrapped at `columns`. With
-/// `only_warnings`, it gives the version that maintain.sh prints, without the steps that the script performs by itself.
-report::Story maintenance_story(const PlannedMaintenance& maintained, int columns, bool only_warnings);
-
-/// Returns the whole maintenance_story() as text.
+/// Returns the order as text that is wrapped at `columns`.
 Terminal emit_maintenance_text(const PlannedMaintenance& maintained, int columns);
+/// Returns the same without the instructions for people who take the steps themselves.
+Terminal emit_applied_maintenance(const PlannedMaintenance& maintained, int columns);
 /// Returns the output of `maintain --format json`.
 JsonText emit_maintenance_json(const PlannedMaintenance& maintained);
-/// Returns maintain.sh, which works through the batches and checks the Swarm before each one.
-Shell emit_maintenance_script(const PlannedMaintenance& maintained);
 
 /// Returns the name of the node that runs `part`, a service of `maintained.application` with one replica. The result is
 /// empty if the input does not determine the node.
@@ -57,10 +52,6 @@ report::Section single_copy_section(const PlannedMaintenance& maintained);
 
 /// Returns the cautions and advice that accompany the order, as whole sentences.
 std::vector<std::string> maintenance_notes(const PlannedMaintenance& maintained);
-
-/// Returns the ids of the data quorums (replicated stores such as etcd) for which Swarm does not show when a member
-/// works again after a reboot. For those quorums, the user must give the script a test command with --check.
-std::vector<std::string> unwatched_quorums(const PlannedMaintenance& maintained);
 
 /// Returns the names of the nodes in one batch of `maintained.order`.
 std::vector<std::string> names_in(const PlannedMaintenance& maintained, const failure::RebootBatch& batch);

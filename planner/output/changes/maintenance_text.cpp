@@ -76,13 +76,13 @@ Section upgrade_verdict(const PlannedMaintenance& maintained) {
 std::vector<std::string> gathered_on(const PlannedMaintenance& maintained, const failure::RebootBatch& batch) {
   std::vector<std::string> names;
   if (batch.needs.interrupted.empty()) return names;
-  for (const failure::ApprovedService& service : maintained.approved.services)
+  for (const failure::ServiceMoves& service : maintained.moves)
     if (service.updatable && service.waits_for_tasks() && std::ranges::count(batch.needs.interrupted, service.name) > 0)
       names.push_back(stackfile::deployed_name(maintained.layout.stack.name, service.name));
   return names;
 }
 
-Section batches_section(const PlannedMaintenance& maintained, bool only_warnings) {
+Section batches_section(const PlannedMaintenance& maintained) {
   const model::Topology& topology = maintained.layout.cluster.topology;
   Section section{"Order", {}};
   int number = 0;
@@ -96,7 +96,6 @@ Section batches_section(const PlannedMaintenance& maintained, bool only_warnings
     const std::vector<std::string> effects = report::batch_effects(maintained.application, batch);
     const bool apart = !maintained.knows_services() && batch.nodes.size() > 1;
     ++number;
-    if (only_warnings && effects.empty()) continue;
     section.blocks.emplace_back(Paragraph{
         fmt::format("{} ({}){}", fmt::join(names_in(maintained, batch), ", "), what, apart ? ", one at a time" : ""),
         "", fmt::format("{}.", number), 0});
@@ -104,7 +103,7 @@ Section batches_section(const PlannedMaintenance& maintained, bool only_warnings
       section.blocks.emplace_back(Paragraph{"this " + text::enumerate(effects) + ".", "CAREFUL:", "", 1});
     if (const std::vector<std::string> gathered = gathered_on(maintained, batch); !gathered.empty())
       section.blocks.emplace_back(Paragraph{
-          fmt::format("To keep {} running, the script first pauses the node and moves one task at a time with `docker "
+          fmt::format("To keep {} running, --apply first pauses the node and moves one task at a time with `docker "
                       "service update --force --update-parallelism 1`.",
                       text::enumerate(gathered)),
           "", "", 1});
@@ -114,14 +113,14 @@ Section batches_section(const PlannedMaintenance& maintained, bool only_warnings
 
 /// Returns the deployed names of the services that satisfy the predicate `is`.
 std::vector<std::string> services_where(const PlannedMaintenance& maintained,
-                                        bool (*is)(const failure::ApprovedService&)) {
+                                        bool (*is)(const failure::ServiceMoves&)) {
   std::vector<std::string> names;
-  for (const failure::ApprovedService& service : maintained.approved.services)
+  for (const failure::ServiceMoves& service : maintained.moves)
     if (is(service)) names.push_back(stackfile::deployed_name(maintained.layout.stack.name, service.name));
   return names;
 }
 
-bool moves_without_gap(const failure::ApprovedService& service) {
+bool moves_without_gap(const failure::ServiceMoves& service) {
   return service.starts_first && service.waits_for_tasks();
 }
 
@@ -131,7 +130,7 @@ void add_spreading(const PlannedMaintenance& maintained, Section& section) {
   if (std::ranges::any_of(maintained.order.spread_again,
                           [](const auto& each) { return each.changes_order || each.changes_parallelism; }))
     section.blocks.emplace_back(
-        Paragraph{"The options change the update policy until the next deploy. The script restores it.", "", "", 1});
+        Paragraph{"The options change the update policy until the next deploy. --apply restores it.", "", "", 1});
   std::set<std::string> spread;
   for (const failure::ForceUpdate& update : maintained.order.spread_again) spread.insert(update.service);
   std::vector<std::string> hasty = services_where(maintained, [](const auto& each) { return !each.waits_for_tasks(); });
@@ -174,7 +173,7 @@ void add_note(const std::vector<std::string>& names, std::string_view words, std
   if (!names.empty()) notes.push_back(fmt::format(fmt::runtime(words), text::enumerate(names)));
 }
 
-bool is_interrupted(const failure::ApprovedService& service) {
+bool is_interrupted(const failure::ServiceMoves& service) {
   return service.replicas == 1 && service.requirement == failure::ServiceRequirement::needed &&
          !service.may_be_misplaced() && !service.starts_first;
 }
@@ -185,7 +184,7 @@ std::vector<std::string> interrupted_services(const PlannedMaintenance& maintain
   for (const application::Part& part : maintained.application.parts)
     if (part.kind == application::PartKind::service) parts.emplace(part.id, &part);
   std::vector<std::string> names;
-  for (const failure::ApprovedService& service : maintained.approved.services) {
+  for (const failure::ServiceMoves& service : maintained.moves) {
     if (!is_interrupted(service)) continue;
     names.push_back(stackfile::deployed_name(maintained.layout.stack.name, service.name));
     const auto part = parts.find(service.name);
@@ -209,35 +208,35 @@ std::vector<std::string> only_counted(const PlannedMaintenance& maintained) {
 }
 
 void add_service_notes(const PlannedMaintenance& maintained, std::vector<std::string>& notes) {
-  using Service = failure::ApprovedService;
+  using Service = failure::ServiceMoves;
   const auto add = [&](bool (*is)(const Service&), std::string_view words) {
     add_note(services_where(maintained, is), words, notes);
   };
   add_note(interrupted_services(maintained),
-           "A drain interrupts each service with one replica: {}. The script stops there, unless --allow names it.",
+           "A drain interrupts each service with one replica: {}. --apply stops there, unless --allow names it.",
            notes);
   add([](const Service& each) { return is_interrupted(each) && each.updatable; },
       "To move {} without a gap, add a health check and set `order: start-first` in `update_config`. Do that only if "
       "the program may run twice for a moment.");
-  add(moves_without_gap, "Before a drain, the script moves the only task of {} without a gap.");
+  add(moves_without_gap, "Before a drain, --apply moves the only task of {} without a gap.");
   add([](const Service& each) { return each.starts_first && !each.waits_for_tasks(); },
       "With the update order start-first, {} can move before a drain without a gap: pause the node, and run `docker "
       "service update --force`. But without a health check, Swarm stops the old task as soon as the new container "
-      "starts. Add one, and the script moves the task. If the image has one, give the script --allow update:SERVICE.");
+      "starts. Add one, and --apply moves the task. If the image has one, pass --allow update:SERVICE.");
   add([](const Service& each) { return each.updatable && each.replicas > 1 && !each.waits_for_tasks(); },
-      "The script forces no update of {}, not even to spread or move tasks: without a health check or an update delay, "
-      "Swarm stops the next task before the new one serves. Add one of them. If the image has a health check, give "
-      "the script --allow update:SERVICE.");
+      "--apply forces no update of {}, not even to spread or move tasks: without a health check or an update delay, "
+      "Swarm stops the next task before the new one serves. Add one of them. If the image has a health check, pass "
+      "--allow update:SERVICE.");
   add([](const Service& each) { return each.may_be_misplaced() && each.has_data; },
       "Tasks of {} start on another node without their data. First constrain them to the nodes that have it.");
   add([](const Service& each) { return each.may_be_misplaced() && !each.has_data; },
       "A task of {} that starts on another node is not a member of its quorum. First constrain each to its node.");
   add([](const Service& each) { return each.few_restarts; },
       "A drain counts as a restart, and the restart policy of {} limits restarts. If a task does not come back, run "
-      "`docker service update --force`. The script does that where it is safe.");
+      "`docker service update --force`. --apply does that where it is safe.");
   for (const failure::ForceUpdate& update : maintained.order.spread_again)
     if (!update.risk.empty())
-      notes.push_back(fmt::format("The script does not spread {} again: {}.", update.service, update.risk));
+      notes.push_back(fmt::format("--apply does not spread {} again: {}.", update.service, update.risk));
 }
 
 }  // namespace
@@ -256,10 +255,10 @@ std::vector<std::string> maintenance_notes(const PlannedMaintenance& maintained)
   add_note(nodes_where(cluster.topology,
                        [](const model::Pool& pool) { return pool.availability == model::Availability::pause; }),
            "Swarm starts no task on a paused node. After the reboot, make {} active until the tasks that wait for it "
-           "run. The script does that, and then pauses it again.",
+           "run. --apply does that, and then pauses it again.",
            notes);
   if (maintained.layout.dump == nullptr && model::managers_of(cluster.topology).size() > 1)
-    notes.emplace_back("Take the leader last of the managers. `docker node ls` shows it, and the script finds it.");
+    notes.emplace_back("Take the leader last of the managers. `docker node ls` shows it, and --apply finds it.");
   if (cluster.autolock)
     notes.emplace_back("The Swarm is autolocked: run `docker swarm unlock` on each manager after its restart.");
   if (std::ranges::any_of(cluster.topology.pools,
@@ -269,15 +268,10 @@ std::vector<std::string> maintenance_notes(const PlannedMaintenance& maintained)
   for (const model::DataQuorum& quorum : cluster.quorums)
     if (quorum.counts_members()) quorums.push_back(quorum.id);
   add_note(quorums,
-           "Swarm sees that a member of {} runs, but not that it has caught up. Give the script a command in --check "
-           "that tests this.",
+           "Swarm sees that a member of {} runs, but not that it has caught up. --apply tests that for swarmplan's "
+           "recipes. For any other cluster, give it a test in --check.",
            notes);
-  add_note(unwatched_quorums(maintained),
-           "Swarm does not show when a member of {} works again after a reboot, so the script needs --check.", notes);
-  if (!maintained.knows_services())
-    notes.emplace_back(
-        "The services are unknown, so take one node at a time. The script takes every writable mount for data, and "
-        "needs every service to be complete before and after each node.");
+  if (!maintained.knows_services()) notes.emplace_back("The services are unknown, so take one node at a time.");
   add_note(only_counted(maintained),
            "The input does not show the tasks of {}, so the order does not spare them. Add the output of `docker "
            "service ps` for them.",
@@ -286,14 +280,9 @@ std::vector<std::string> maintenance_notes(const PlannedMaintenance& maintained)
   return notes;
 }
 
-std::vector<std::string> unwatched_quorums(const PlannedMaintenance& maintained) {
-  std::vector<std::string> ids;
-  for (const failure::ApprovedQuorum& quorum : maintained.approved.quorums)
-    if (quorum.unwatched) ids.push_back(quorum.id);
-  return ids;
-}
+namespace {
 
-report::Story maintenance_story(const PlannedMaintenance& maintained, int columns, bool only_warnings) {
+report::Story maintenance_story(const PlannedMaintenance& maintained, int columns, bool is_applied) {
   const std::optional<migration::Upgrade>& upgrade = maintained.upgrade;
   const std::size_t batches = maintained.order.batches.size();
   report::Story story{maintained.layout.cluster.name,
@@ -310,9 +299,9 @@ report::Story maintenance_story(const PlannedMaintenance& maintained, int column
     story.sections = {upgrade_verdict(maintained),
                       risks_section("While the releases are mixed", upgrade->mixed, upgrade->found_mixed, true),
                       risks_section("New with " + upgrade->target, upgrade->after, upgrade->found_after, false)};
-  story.sections.push_back(batches_section(maintained, only_warnings));
+  story.sections.push_back(batches_section(maintained));
   const model::Cluster& cluster = maintained.layout.cluster;
-  if (!only_warnings) {
+  if (!is_applied) {
     story.sections.push_back(routine_section(maintained));
     story.sections.push_back(single_copy_section(maintained));
   }
@@ -323,16 +312,18 @@ report::Story maintenance_story(const PlannedMaintenance& maintained, int column
         item("STACK stands for the name under which the stack is deployed; `--stack NAME=FILE` gives it."));
   if (!notes.blocks.empty()) story.sections.push_back(std::move(notes));
   if (cluster.has_given_stacks()) story.sections.push_back(report::assumed_section(cluster, maintained.application));
-  if (only_warnings) return story;
-  if (!cluster.has_layout())
-    story.sections.push_back(
-        {"", {plain("For a script, name the output of `docker node ls` in front of the stack file.")}});
-  else
+  if (!is_applied)
     story.sections.push_back({"",
-                              {plain("This prints a script that checks the Swarm before each batch:"),
-                               report::Command{maintained.command + " --format sh >maintain.sh", 0}}});
+                              {plain("This does it, and checks the running Swarm before each step:"),
+                               report::Command{maintained.command, 0}}});
   std::erase_if(story.sections, [](const report::Section& section) { return section.blocks.empty(); });
   return story;
+}
+
+}  // namespace
+
+Terminal emit_applied_maintenance(const PlannedMaintenance& maintained, int columns) {
+  return terminal_lines(report::story_text(maintenance_story(maintained, columns, true)));
 }
 
 Terminal emit_maintenance_text(const PlannedMaintenance& maintained, int columns) {

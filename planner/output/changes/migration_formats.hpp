@@ -1,8 +1,7 @@
 #pragma once
-// Prints the result of `swarmplan migrate` as text, as JSON and as a shell script. A migration is a sequence of steps
-// (join, label, promote, demote, drain, leave) that changes a running Swarm from one layout (its nodes with their roles
-// and locations) to another. Terminal, JsonText and Shell are strings that are escaped for a terminal, as JSON and as
-// shell code.
+// Prints the result of `swarmplan migrate` as text and as JSON. A migration is a sequence of steps (join, label,
+// promote, demote, drain, leave) that changes a running Swarm from one layout (its nodes with their roles and
+// locations) to another. Terminal and JsonText are strings that are escaped for a terminal and as JSON.
 #include <string>
 #include <vector>
 
@@ -18,20 +17,14 @@ struct PlannedMigration {
   const migration::Side& from;
   const migration::Side& to;
   migration::Migration plan;
-  /// The text repeats this swarmplan command line, which has no --format, to tell the user how to get the script.
+  /// The text offers this command line, which carries out the steps, unless it is empty.
   std::string command;
 };
-
-/// Returns the plan as a Story, a document of sections and paragraphs that is wrapped at `columns`. With
-/// `only_warnings`, the document omits the steps that have no warning.
-report::Story migration_story(const PlannedMigration& migrated, int columns, bool only_warnings);
 
 /// Returns the plan as text that is wrapped at `columns`.
 Terminal emit_migration_text(const PlannedMigration& migrated, int columns);
 /// Returns the plan as a JSON document.
 JsonText emit_migration_json(const PlannedMigration& migrated);
-/// Returns migrate.sh, which runs the steps and checks the Swarm before each one.
-Shell emit_migration_script(const PlannedMigration& migrated);
 
 /// Returns a one-line description of one of `plan.steps`, such as "Promote nbg1-2 (eu.nbg1) for a while".
 std::string title_of(const migration::Migration& plan, const migration::MigrationStep& step);
@@ -39,6 +32,9 @@ std::string title_of(const migration::Migration& plan, const migration::Migratio
 /// Says in whole sentences which failures the managers' quorum survives at one of `plan.stages`. A stage is the set of
 /// managers between two role changes.
 std::string tolerance_of(const migration::Migration& plan, const migration::Stage& stage);
+
+/// Returns a clause that says why a step with this effect is unsafe.
+std::string harm_of(const migration::Effect& effect);
 
 /// Says in a whole sentence why the plan skips the change of a node, for example because a service would stop.
 /// `skipped` is one of `plan.held_back`, the steps that were left out as unsafe.

@@ -50,10 +50,10 @@ std::string label_title(const MigrationStep& step, const migration::Host& host, 
                      step.availability ? ", and set its availability to " + availability : "");
 }
 
-/// Returns the deployed names of the services that the script moves before a drain without being asked.
+/// Returns the deployed names of the services that --apply moves before a drain without being asked.
 std::set<std::string> moved_first(const PlannedMigration& migrated) {
   std::set<std::string> names;
-  for (const failure::ApprovedService& service : migrated.plan.approved.services)
+  for (const failure::ServiceMoves& service : migrated.plan.moves)
     if (service.starts_first && service.waits_for_tasks())
       names.insert(stackfile::deployed_name(migrated.from.stack.name, service.name));
   return names;
@@ -67,11 +67,11 @@ std::vector<Paragraph> cautions_of(const MigrationStep& step, const std::set<std
   std::vector<std::string> moved, interrupted;
   for (const std::string& name : step.effect.single)
     (step.action == Action::drain && moved_first.contains(name) ? moved : interrupted).push_back(name);
-  add(moved, "If the only replica of {} runs here, the script first moves it without a gap.", "");
+  add(moved, "If the only replica of {} runs here, --apply first moves it without a gap.", "");
   add(interrupted,
-      "the only replica of {} may run here. If so, the script stops. To accept the downtime, pass --allow.",
+      "the only replica of {} may run here. If so, --apply stops. To accept the downtime, pass --allow.",
       "CAREFUL:");
-  add(step.effect.data, "a task of {} that stops here leaves its data behind. The script stops if one runs here.",
+  add(step.effect.data, "a task of {} that stops here leaves its data behind. --apply stops if one runs here.",
       "CAREFUL:");
   for (const std::string& clause : step.effect.cautions) add({clause}, "{}.", "CAREFUL:");
   return cautions;
@@ -128,19 +128,16 @@ Section verdict_of(const PlannedMigration& migrated) {
 }
 
 /// Steps that change no role share one line on what the Swarm tolerates.
-Section steps_of(const PlannedMigration& migrated, bool only_warnings) {
+Section steps_of(const PlannedMigration& migrated) {
   const Migration& plan = migrated.plan;
   const std::set<std::string> moved = moved_first(migrated);
   Section section{"Steps", {}};
   std::size_t first = 0;
   for (std::size_t i = 0; i < plan.steps.size(); ++i) {
     const MigrationStep& step = plan.steps[i];
-    const bool exposed = step.changes_role() && plan.stages[step.stage].is_exposed();
     const std::vector<Paragraph> cautions = cautions_of(step, moved);
-    if (only_warnings && !exposed && cautions.empty()) continue;
     section.blocks.emplace_back(Paragraph{title_of(plan, step) + ".", "", fmt::format("{}.", i + 1), 0});
     section.blocks.insert(section.blocks.end(), cautions.begin(), cautions.end());
-    if (only_warnings && !exposed) continue;
     if (!step.changes_role() && i + 1 < plan.steps.size() && !plan.steps[i + 1].changes_role()) continue;
     const Stage& stage = plan.stages[step.stage];
     const std::string lead =
@@ -228,48 +225,48 @@ std::string tolerance_of(const Migration& plan, const Stage& stage) {
   return fmt::format("{}. It loses its quorum if {} fails.", words, text::join(fatal, " or "));
 }
 
-std::string reason_of(const Migration& plan, const migration::HeldBack& skipped) {
-  std::vector<std::string> reasons = skipped.effect.stops;
-  if (!skipped.effect.stranded.empty())
-    reasons.push_back("no other node may run " + text::enumerate(skipped.effect.stranded));
-  if (!skipped.effect.unpinned.empty())
+std::string harm_of(const migration::Effect& effect) {
+  std::vector<std::string> reasons = effect.stops;
+  if (!effect.stranded.empty())
+    reasons.push_back("no other node may run " + text::enumerate(effect.stranded));
+  if (!effect.unpinned.empty())
     reasons.push_back(fmt::format("{} could then start there without its data, instead of waiting for its own node",
-                                  text::join(skipped.effect.unpinned, " or ")));
-  for (const std::string& quorum : skipped.effect.quorums)
+                                  text::join(effect.unpinned, " or ")));
+  for (const std::string& quorum : effect.quorums)
     reasons.push_back(fmt::format("it runs a member of the quorum {}", quorum));
   constexpr std::size_t kReasonsShown = 5;
   if (const std::size_t all = reasons.size(); all > kReasonsShown + 1) {
     reasons.resize(kReasonsShown);
     reasons.push_back(fmt::format("and for {} more reasons", all - kReasonsShown));
   }
+  return fmt::format("{}", fmt::join(reasons, "; "));
+}
+
+std::string reason_of(const Migration& plan, const migration::HeldBack& skipped) {
   const char* done = skipped.action == Action::drain     ? "drained"
                      : skipped.action == Action::promote ? "promoted"
                      : skipped.action == Action::demote  ? "demoted"
                      : skipped.action == Action::leave   ? "removed"
                                                          : "relabelled";
-  return fmt::format("{} is not {}, because {}.", plan.all.hosts[skipped.host].name, done, fmt::join(reasons, "; "));
+  return fmt::format("{} is not {}, because {}.", plan.all.hosts[skipped.host].name, done, harm_of(skipped.effect));
 }
 
-report::Story migration_story(const PlannedMigration& migrated, int columns, bool only_warnings) {
+Terminal emit_migration_text(const PlannedMigration& migrated, int columns) {
   const Migration& plan = migrated.plan;
   report::Story story{migrated.to.cluster.name,
                       text::counted(static_cast<int>(plan.steps.size()), "step"),
                       fmt::format("{} to {}", migrated.from.file, migrated.to.file),
                       {verdict_of(migrated)},
                       columns};
-  if (!plan.steps.empty()) story.sections.push_back(steps_of(migrated, only_warnings));
+  if (!plan.steps.empty()) story.sections.push_back(steps_of(migrated));
   if (!plan.held_back.empty()) story.sections.push_back(held_back_of(migrated));
   if (!plan.notes.empty()) story.sections.push_back({"Notes", {}});
   for (const std::string& note : plan.notes) story.sections.back().blocks.emplace_back(Paragraph{note, "", "-", 0});
-  if (!plan.steps.empty() && !only_warnings)
+  if (!plan.steps.empty() && !migrated.command.empty())
     story.sections.push_back({"",
-                              {plain("This prints a script that checks the Swarm before each step:"),
-                               report::Command{migrated.command + " --format sh >migrate.sh", 0}}});
-  return story;
-}
-
-Terminal emit_migration_text(const PlannedMigration& migrated, int columns) {
-  return terminal_lines(report::story_text(migration_story(migrated, columns, false)));
+                              {plain("This does it, and checks the running Swarm before each step:"),
+                               report::Command{migrated.command, 0}}});
+  return terminal_lines(report::story_text(story));
 }
 
 }  // namespace planner::changes

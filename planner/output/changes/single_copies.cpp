@@ -34,12 +34,6 @@ struct OnNode {
   std::vector<SingleCopy> copies;
 };
 
-/// A label constraint does not count if the input does not show the labels, because other nodes may match it too.
-bool is_pinned(const failure::ApprovedService& service, const model::Topology& topology) {
-  const auto is_label = [](const std::string& setting) { return setting.starts_with("node.labels."); };
-  return service.pinning && !(topology.labels_unknown && std::ranges::any_of(service.pinning->settings, is_label));
-}
-
 /// Returns the required services that have one replica and local data. Databases come first.
 std::vector<SingleCopy> single_copies(const PlannedMaintenance& maintained) {
   std::map<std::string_view, const Part*> parts;
@@ -50,14 +44,14 @@ std::vector<SingleCopy> single_copies(const PlannedMaintenance& maintained) {
   for (const model::Service& service : maintained.layout.stack.services)
     if (service.listed) listed.insert(service.name);
   std::vector<SingleCopy> copies;
-  for (const failure::ApprovedService& service : maintained.approved.services) {
+  for (const failure::ServiceMoves& service : maintained.moves) {
     const auto found = parts.find(service.name);
     if (found == parts.end() || service.replicas != 1 || service.requirement != failure::ServiceRequirement::needed)
       continue;
     const bool guessed = listed.contains(service.name) && found->second->service.store;
     if (!service.has_data && !guessed) continue;
     copies.push_back({found->second, stackfile::deployed_name(maintained.layout.stack.name, service.name),
-                      is_pinned(service, maintained.layout.cluster.topology), guessed, !service.few_restarts});
+                      service.pin == failure::Pin::certain, guessed, !service.few_restarts});
   }
   std::ranges::stable_sort(copies, {}, [](const SingleCopy& each) { return each.part->importance; });
   return copies;

@@ -265,20 +265,6 @@ ask_jump_host() {
   [[ $jump_error != *'Permission denied'* ]] || complain 'to log in to the jump host as another user, write --jump USER@HOST'
 }
 
-# explain_failed_logins WHAT-SSH-SAID
-explain_failed_logins() {
-  if [[ $1 == *'Host key verification failed'* ]]; then
-    [[ ${ssh_options[*]} == *accept-new* ]] || complain 'if these machines are new, --trust-new-hosts accepts their host keys'
-    complain 'if one was rebuilt at its old address, remove its old host key: ssh-keygen -R ADDRESS'
-  fi
-  if [[ $1 == *'Permission denied'* ]]; then
-    complain 'to log in as another user, add --user NAME, or set ssh_user under [network] in the spec'
-  fi
-  if [[ $1 && $control ]]; then
-    complain 'to add machines to a running Swarm while others are down, use swarmplan migrate --live SPEC'
-  fi
-}
-
 # The Swarm is the one to which the plan's first active manager belongs. Nothing is changed before all machines pass.
 check_machines() {
   local name unreachable=() problems=() behind_jump='' jump_error=''
@@ -295,6 +281,9 @@ check_machines() {
   list_machines 'did not answer' "${unreachable[@]}"
   [[ -z $behind_jump ]] || ask_jump_host "$behind_jump"
   explain_failed_logins "${unreachable[*]}$jump_error"
+  if [[ ${unreachable[*]} && $control ]]; then
+    complain 'to add machines to a running Swarm while others are down, use swarmplan migrate --apply'
+  fi
   if [[ $control ]]; then
     read_swarm || die "docker node ls failed on $control: the Swarm has no leader; bring its managers back first"
     is_planned_swarm '' || exit 1
@@ -352,18 +341,6 @@ all_ready() {
   done
 }
 
-endpoint() {
-  if [[ $1 == *:* ]]; then printf '[%s]:2377' "$1"; else printf '%s:2377' "$1"; fi
-}
-
-# where_is NAME: sets `where` to the machine's options for init and join.
-where_is() {
-  local address=${address_of_machine[$1]} listen=${listed_listen[$1]-}
-  where=(--availability drain)
-  [[ -z $address ]] || where+=(--advertise-addr "$address")
-  [[ -z $listen ]] || where+=(--listen-addr "$(endpoint "$listen")")
-}
-
 # init NAME. Docker's output contains a token, so it is discarded.
 init() {
   local where
@@ -371,7 +348,7 @@ init() {
   [[ -z $avoided_pool ]] || say "  The address pool for overlay networks is ${address_pools[0]}, because the machines use" \
     "$avoided_pool. It cannot change later; address_pool under [network] sets another."
   [[ -z $dry_run ]] || return 0
-  where_is "$1"
+  where_is "${address_of_machine[$1]}" "${listed_listen[$1]-}"
   docker_on "$1" swarm init "${where[@]}" "${init_options[@]}" >/dev/null || die "docker swarm init failed on $1"
   control=$1
   wait_until 60 "$1 to lead the new Swarm" is_reachable "$1" || exit 1
@@ -405,12 +382,11 @@ make_ingress() {
 
 # hand_token NAME: joins. Passes the token through standard input: see the head of this file.
 hand_token() {
-  local where token
-  where_is "$1"
+  local token
   token=$(swarm swarm join-token --quiet "${role[$1]}") || die "docker swarm join-token failed on $control"
   printf '%s\n' "$token" |
-    on "$(host_of "$1")" sh -c 'IFS= read -r token && exec docker swarm join --token "$token" "$@"' sh \
-      "${where[@]}" "$(endpoint "${address_of_machine[$control]}")" >/dev/null
+    join_machine "$(host_of "$1")" "${address_of_machine[$1]}" "${listed_listen[$1]-}" \
+      "$(endpoint "${address_of_machine[$control]}")"
 }
 
 # join NAME. Docker's command gives up after 20 seconds, but the engine keeps trying: its state is then pending.

@@ -6,6 +6,7 @@
 #include <cmath>
 
 #include "embedded/bootstrap.sh.hpp"
+#include "embedded/join.sh.hpp"
 #include "planner/base/docker/address.hpp"
 #include "planner/base/docker/address_pools.hpp"
 #include "planner/base/docker/swarm_defaults.hpp"
@@ -141,7 +142,7 @@ Shell emit_bootstrap_script(const report::Report& report) {
   append_plan(script, cluster);
   script += Shell("plain_overlay={}\n", needs_private_addresses(report.facts) ? "yes" : Shell());
   return std::move(script) + kEndOfPlan + embedded::bootstrap_sh::usage + remote_functions("bootstrap.sh") +
-         embedded::bootstrap_sh::docker + label_functions() + embedded::bootstrap_sh::main;
+         embedded::join_sh::functions + embedded::bootstrap_sh::docker + label_functions() + embedded::bootstrap_sh::main;
 }
 
 }  // namespace planner::scripts

@@ -297,7 +297,7 @@ Story maintenance_story(const Simulated& simulated) {
   if (!simulated.order) return story;
   story.sections.push_back(reboot_section(simulated.cluster, simulated.application, *simulated.order));
   story.sections.push_back(
-      {"", {plain("`swarmplan maintain` prints this order as a script, and plans upgrades of Docker Engine.")}});
+      {"", {plain("`swarmplan maintain` carries out this order with --apply, and plans upgrades of Docker Engine.")}});
   return story;
 }
 

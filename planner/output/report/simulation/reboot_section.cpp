@@ -120,7 +120,7 @@ Section move_first_section(const Simulated& simulated) {
   Section section{"To avoid the interruption", {}};
   if (simulated.move_first.empty()) return section;
   std::vector<std::string> names, unchecked;
-  for (const failure::ApprovedService& service : simulated.move_first) {
+  for (const failure::ServiceMoves& service : simulated.move_first) {
     names.push_back(service.name);
     if (!service.waits_for_tasks()) unchecked.push_back(service.name);
   }

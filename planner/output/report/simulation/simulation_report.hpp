@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "planner/analysis/edges/edges_after.hpp"
-#include "planner/analysis/failure/approved_state.hpp"
+#include "planner/analysis/failure/service_moves.hpp"
 #include "planner/analysis/failure/forecast.hpp"
 #include "planner/analysis/failure/maintenance.hpp"
 #include "planner/analysis/failure/reboot_order.hpp"
@@ -33,7 +33,7 @@ struct Simulated {
   std::vector<model::NodeIndex> in_doubt = {};            // managers that may be in a place that fails or is stopped
   application::Application application = {};              // the parts of `simulation.parts`, without their fatal losses
   /// The services that a drain interrupts, and that an update could move first; with their deployed names.
-  std::vector<failure::ApprovedService> move_first = {};
+  std::vector<failure::ServiceMoves> move_first = {};
 
   /// Returns whether `stop` is allowed; without one, whether the simulation holds.
   bool holds() const;

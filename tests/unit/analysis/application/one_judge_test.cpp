@@ -185,7 +185,7 @@ TEST_CASE("a part that one loss stops is a warning, and an error with the goal")
 TEST_CASE("maintain and the largest stop keep a load balancer, also without services") {
   const std::string spec =
       "[fra]\na = { managers = 1, loadbalancer = 2 }\nb = { managers = 1 }\nc = { managers = 1 }\n";
-  const json order = json::parse(pipeline::maintain({"cluster.toml", spec}, "", {"json"}).content);
+  const json order = json::parse(pipeline::maintain({"cluster.toml", spec}, std::nullopt, "", {"json"}).content);
   CHECK(order["batches"].size() == 5);
   CHECK_FALSE(pipeline::simulate(spec, "cluster.toml", {{"fra.a"}, {}, {}, "zone", 1}, "json").holds);
   CHECK_FALSE(pipeline::simulate(spec, "cluster.toml", {{"fra.a"}, {}, {}, "", 1}, "json").holds);

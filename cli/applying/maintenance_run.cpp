@@ -1,0 +1,250 @@
+#include "cli/applying/maintenance_run.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "cli/applying/machine_work.hpp"
+#include "cli/applying/task_moves.hpp"
+#include "cli/console/colours.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/commands/pipeline/swarm_steps.hpp"
+
+namespace cli {
+inline namespace applying {
+namespace {
+
+namespace apply = planner::apply;
+using Names = std::vector<std::string>;
+using Machines = std::vector<MachineWork>;
+
+apply::Action reboot_of(const Machines& machines, bool moves_first) {
+  apply::Action action{.nodes = {}, .moves_first = moves_first};
+  for (const MachineWork& machine : machines) action.nodes.insert(machine.id());
+  return action;
+}
+
+bool breaks_a_service(const planner::migration::Upgrade& upgrade) {
+  const auto is_error = [](const planner::text::Finding& each) {
+    return each.severity == planner::text::Severity::error;
+  };
+  return std::ranges::any_of(upgrade.found_mixed, is_error) || std::ranges::any_of(upgrade.found_after, is_error);
+}
+
+class MaintenanceRun {
+ public:
+  MaintenanceRun(Operation& operation, const MaintenanceWork& work, Streams& streams)
+      : operation_(operation), work_(work), streams_(streams), notes_(work.progress_file) {}
+
+  void run();
+
+ private:
+  bool is_dry_run() const { return operation_.options.is_dry_run; }
+  void check_progress_file(bool has_swarm) const;
+  void plan(const apply::Evaluation& evaluation);
+  Machines machines_of(const Names& names);
+  bool is_done(const std::string& name) const;
+  void take_all();
+  void take_batch(const Names& names);
+  void take(const Machines& machines);
+  void resume(const Machines& machines);
+  void work_on(const Machines& all, const Machines& left);
+  void finish(const Machines& machines);
+  Message how_to_go_on() const;
+
+  Operation& operation_;
+  const MaintenanceWork& work_;
+  Streams& streams_;
+  ProgressNotes notes_;
+  std::vector<Names> batches_;
+  std::size_t batch_ = 0;  // its number
+  std::set<std::string> to_spread_;
+  Names left_out_;
+};
+
+/// A dry run need not repeat the options of the run.
+void MaintenanceRun::check_progress_file(bool has_swarm) const {
+  const apply::MaintenanceProgress& progress = notes_.all();
+  const bool has_work =
+      progress.is_of(work_.engine, work_.reboots) || (is_dry_run() && progress.is_of(work_.engine, true));
+  const auto is_in_swarm = [&](const auto& node) { return operation_.present().find_node(node.first) != nullptr; };
+  const bool has_nodes = !has_swarm || progress.nodes.empty() || std::ranges::any_of(progress.nodes, is_in_swarm);
+  if (notes_.has_file() && (!has_work || !has_nodes))
+    throw Error(ExitCode::bad_input,
+                fmt::format("{} belongs to another Swarm or to other options: finish that run, or choose another file "
+                            "with --progress",
+                            work_.progress_file));
+}
+
+void MaintenanceRun::plan(const apply::Evaluation& evaluation) {
+  const planner::migration::Side swarm = evaluation.side();
+  const planner::changes::PlannedMaintenance planned =
+      planner::pipeline::plan_maintenance(evaluation.opened, swarm, work_.engine, operation_.terms.inputs);
+  const int columns = streams_.columns_out.value_or(planner::text::kPageWidth);
+  print(streams_, planner::changes::emit_applied_maintenance(planned, columns).text() + "\n", Look::report);
+  streams_.out.flush();
+  for (const planner::failure::RebootBatch& batch : planned.order.batches)
+    batches_.push_back(planner::changes::names_in(planned, batch));
+  for (const planner::failure::ForceUpdate& update : planned.order.spread_again)
+    if (update.risk.empty()) to_spread_.insert(update.service);
+  if (planned.upgrade && breaks_a_service(*planned.upgrade))
+    operation_.refuse("the upgrade is not safe",
+                      {{"", "It breaks what is marked BREAKS above.", "Fix that first.", {"upgrade"}}});
+}
+
+Machines MaintenanceRun::machines_of(const Names& names) {
+  Machines machines;
+  for (const std::string& name : names)
+    if (operation_.present().find_node(name) != nullptr) machines.emplace_back(operation_, work_, notes_, name);
+  return machines;
+}
+
+bool MaintenanceRun::is_done(const std::string& name) const {
+  const planner::live::DumpedNode* node = operation_.present().find_node(name);
+  if (node == nullptr) return true;
+  if (!work_.engine.empty() && planner::migration::runs_release(node->engine, work_.engine)) return true;
+  return std::ranges::any_of(notes_.all().nodes, [&](const auto& each) {
+    return !each.second.was.empty() && operation_.present().find_node(each.first) == node;
+  });
+}
+
+void MaintenanceRun::work_on(const Machines& all, const Machines& left) {
+  operation_.expected.had = notes_.all().had;
+  std::erase_if(operation_.expected.had,
+                [&](const auto& had) { return batch_ == 0 && operation_.terms.allows("missing:" + had.first); });
+  const apply::Action action = reboot_of(all, false);
+  operation_.expected.away = action.nodes;
+  if (left.empty()) return;
+  drain_nodes(operation_, action);
+  for (const MachineWork& machine : left)
+    machine.work([&] { operation_.approve(action, [&] { return find_undrained(operation_, action.nodes); }); });
+}
+
+void MaintenanceRun::finish(const Machines& machines) {
+  for (const MachineWork& machine : machines) machine.bring_back();
+  operation_.expected.away.clear();
+  restart_lost_tasks(operation_);
+  operation_.settle();
+  for (const MachineWork& machine : machines) machine.pause_if_it_was();
+  for (const MachineWork& machine : machines) operation_.await_checks(machine.id());
+  const std::unique_ptr<const apply::Evaluation> evaluation = operation_.evaluate();
+  operation_.await_members(
+      apply::members_on(operation_.present(), *evaluation, operation_.terms, reboot_of(machines, false).nodes));
+  for (const std::string& service : to_spread_)
+    if (notes_.all().had.contains(service) && !notes_.all().spread.contains(service))
+      spread_again(operation_, service, [&] { notes_.note("spread/" + service, "yes"); });
+  restore_policies(operation_);
+  notes_.note(fmt::format("done/{}", batch_), "yes");
+  operation_.expected.had.clear();
+}
+
+void MaintenanceRun::take(const Machines& machines) {
+  const apply::Action action = reboot_of(machines, true);
+  if (is_dry_run()) {
+    operation_.refuse("this step is not safe now", operation_.outlook_of(action).risks);
+    for (const MachineWork& machine : machines) machine.make_sure();
+    return;
+  }
+  for (const MachineWork& machine : machines) machine.make_sure();
+  apply::Outlook outlook = operation_.approve(action);
+  for (const MachineWork& machine : machines) machine.prepare();
+  if (!work_.befores.empty() || operation_.terms.has_check) outlook = operation_.approve(action);
+  if (notes_.all().task.empty()) notes_.note("task", "maintain:" + work_.engine);
+  for (const std::string& service : outlook.stopped) {
+    const apply::Present& present = operation_.present();
+    const int up = apply::count_tasks(present, present.swarm.services.at(service)).up;
+    notes_.note(fmt::format("tasks/{}/{}", batch_, service), std::to_string(up));
+  }
+  for (const MachineWork& machine : machines) machine.note_begin();
+  work_on(machines, machines);
+  finish(machines);
+}
+
+void MaintenanceRun::resume(const Machines& machines) {
+  Machines left;
+  for (const MachineWork& machine : machines)
+    if (!machine.is_worked()) left.push_back(machine);
+  for (const MachineWork& machine : left)
+    if (operation_.node(machine.id()).availability != "drain") machine.prepare();
+  work_on(machines, left);
+  finish(machines);
+}
+
+/// A batch is taken apart if that may spare a service, because the tasks have moved since the order was found.
+void MaintenanceRun::take_batch(const Names& names) {
+  const Machines machines = machines_of(names);
+  bool is_together = machines.size() == 1;
+  if (!is_together) {
+    const apply::Outlook outlook = operation_.outlook_of(reboot_of(machines, true));
+    is_together = outlook.risks.empty() && !outlook.takes_several_members;
+  }
+  if (is_together)
+    take(machines);
+  else
+    for (const MachineWork& machine : machines) take({machine});
+}
+
+void MaintenanceRun::take_all() {
+  for (const Names& batch : batches_) {
+    ++batch_;
+    if (!is_dry_run()) operation_.settle();
+    Names names;
+    const char* skipped = "done already: ";
+    for (const std::string& name : batch) {
+      if (is_done(name)) continue;
+      const bool is_ready = apply::is_ready(operation_.node(name));
+      (is_ready ? names : left_out_).push_back(name);
+      if (!is_ready) skipped = "left out: ";
+    }
+    const char* state = names.empty() ? skipped : is_dry_run() ? "to do: " : "";
+    operation_.show(fmt::format("[{}/{}] {}{}", batch_, batches_.size(), state,
+                                planner::text::enumerate(names.empty() ? batch : names)));
+    if (!names.empty()) take_batch(names);
+  }
+}
+
+Message MaintenanceRun::how_to_go_on() const {
+  Message words("Fix the cause, and run the same command again. {} says what is done.", work_.progress_file);
+  for (const std::string& name : notes_.all().unfinished)
+    if (const planner::live::DumpedNode* node = operation_.present().find_node(name))
+      words += Message("\nUntil then, the availability of {} is {}.", name, node->availability);
+  return words;
+}
+
+void MaintenanceRun::run() {
+  check_progress_file(false);
+  const Names unfinished = notes_.all().unfinished;
+  const std::unique_ptr<const apply::Evaluation> evaluation = operation_.begin(!unfinished.empty());
+  check_progress_file(true);
+  plan(*evaluation);
+  if (!unfinished.empty()) operation_.show("Going on with " + planner::text::enumerate(unfinished));
+  if (is_dry_run()) {
+    operation_.expected.away = reboot_of(machines_of(unfinished), false).nodes;
+    operation_.settle();
+  }
+  try {
+    if (!unfinished.empty() && !is_dry_run()) resume(machines_of(unfinished));
+    take_all();
+    if (!is_dry_run()) restore_policies(operation_);
+  } catch (const Error& error) {
+    if (is_dry_run() || notes_.all().task.empty()) throw;
+    operation_.link.look();
+    throw Error(error.exit_code, Message("{}\n{}", Lines{error.what()}, Lines{how_to_go_on().text()}));
+  }
+  if (operation_.has_refused()) throw Error(ExitCode::check_failed, "nothing was changed. Some steps are not safe now");
+  if (!is_dry_run()) notes_.remove_file();
+  if (!left_out_.empty())
+    throw Error(ExitCode::check_failed,
+                "these nodes are down, and were left out: " + planner::text::enumerate(left_out_));
+  print(streams_, is_dry_run() ? "The checks passed. Nothing was changed.\n" : "Done. All nodes are back.\n");
+}
+
+}  // namespace
+
+void run_maintenance(Operation& operation, const MaintenanceWork& work, Streams& streams) {
+  MaintenanceRun(operation, work, streams).run();
+}
+
+}  // namespace applying
+}  // namespace cli

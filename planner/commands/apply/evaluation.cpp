@@ -1,0 +1,90 @@
+#include "planner/commands/apply/evaluation.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "planner/analysis/failure/application_after.hpp"
+#include "planner/commands/pipeline/beside_spec.hpp"
+#include "planner/commands/pipeline/find_hazards.hpp"
+#include "planner/input/live/live_cluster.hpp"
+#include "planner/input/live/read_dump.hpp"
+
+namespace planner::apply {
+namespace {
+
+/// The evaluator looks for a second active node, so one of these nodes stands for all of them.
+void count_as_one_node(const std::set<std::string>& ids, live::Dump& dump) {
+  bool is_first = true;
+  for (live::DumpedNode& node : dump.nodes)
+    if (ids.contains(node.id) && node.availability != "drain")
+      node.availability = std::exchange(is_first, false) ? "active" : "pause";
+}
+
+pipeline::Opened open_present(const Present& present, const Terms& terms, const std::set<std::string>& to_drain) {
+  live::DumpReading reading = live::read_dump(snapshot_of(present), "swarm");
+  if (!reading.dump) return {std::nullopt, std::move(reading.findings), {}};
+  count_as_one_node(to_drain, *reading.dump);
+  if (terms.spec == nullptr) return pipeline::open_dump(std::move(*reading.dump), terms.inputs);
+  return pipeline::open_beside_spec(std::move(*reading.dump), terms.spec->cluster, terms.inputs);
+}
+
+std::map<std::string, model::NodeIndex> nodes_by_id(const live::Dump& dump, const model::Topology& topology) {
+  std::map<std::string, model::NodeIndex> by_name, by_id;
+  for (const model::NodeIndex node : topology.nodes.indices()) by_name.emplace(topology.nodes[node].id, node);
+  const std::vector<std::string> names = live::node_names(dump);
+  for (std::size_t i = 0; i < names.size(); ++i)
+    if (const auto found = by_name.find(names[i]); found != by_name.end())
+      by_id.emplace(dump.nodes[i].id, found->second);
+  return by_id;
+}
+
+}  // namespace
+
+Terms terms_of(const migration::Side* spec, model::InputFiles inputs, const std::vector<std::string>& allowed) {
+  Terms terms{spec, std::move(inputs)};
+  terms.request.allowed.insert(allowed.begin(), allowed.end());
+  if (spec == nullptr) return terms;
+  terms.request.spec = deploy::facts_of_spec(spec->file, spec->cluster, spec->stack);
+  terms.request.shared = spec->cluster.shared;
+  return terms;
+}
+
+std::vector<Problem> not_allowed(std::vector<Problem> problems, const Terms& terms) {
+  std::set<std::string> seen;
+  std::erase_if(problems, [&](const Problem& problem) {
+    const auto is_allowed = [&](const std::string& what) { return terms.allows(what); };
+    return std::ranges::any_of(problem.allow, is_allowed) || !seen.insert(problem.message).second;
+  });
+  return problems;
+}
+
+std::vector<Problem> problems_of(const std::vector<text::Finding>& errors) {
+  std::vector<Problem> problems;
+  for (const text::Finding& error : errors) problems.push_back({"", fmt::format("{}", error.message), error.help});
+  return problems;
+}
+
+const failure::ServiceMoves* Evaluation::moves_of(const std::string& service) const {
+  const auto found = std::ranges::find(moves, service, &failure::ServiceMoves::name);
+  return found == moves.end() ? nullptr : &*found;
+}
+
+std::unique_ptr<const Evaluation> evaluate(const Present& present, const Terms& terms,
+                                           const std::set<std::string>& to_drain) {
+  auto evaluation = std::make_unique<Evaluation>(Evaluation{open_present(present, terms, to_drain)});
+  pipeline::Opened& opened = evaluation->opened;
+  if (!opened.cluster || !opened.dump) return evaluation;
+  model::Cluster& cluster = *opened.cluster;
+  evaluation->node_with_id = nodes_by_id(*opened.dump, cluster.topology);
+  evaluation->stack = stackfile::make_stack(cluster);
+  pipeline::find_hazards_of_stops(cluster, evaluation->stack, terms.inputs);
+  evaluation->application = failure::find_application(cluster, evaluation->stack);
+  evaluation->moves = failure::find_service_moves(cluster, evaluation->stack, evaluation->application);
+  for (failure::ServiceMoves& service : evaluation->moves)
+    service.name = stackfile::deployed_name(evaluation->stack.name, service.name);
+  return evaluation;
+}
+
+}  // namespace planner::apply

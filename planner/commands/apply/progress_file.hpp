@@ -1,0 +1,42 @@
+// The file from which `maintain --apply` goes on after an interruption. Each line is KEY VALUE, and a later line
+// replaces an earlier one:
+//   task                 maintain:RELEASE
+//   tasks/BATCH/SERVICE  how many of its tasks ran before the batch
+//   was/NODE             the work on the node has begun, and it had this availability
+//   seen/NODE            the boot in which it answered as that node
+//   worked/NODE          the commands of --run have ended
+//   boot/NODE            it was told to reboot in this boot
+//   spread/SERVICE       the update that spreads it after this batch has begun
+//   done/BATCH           the work on all nodes that have begun has ended
+// This is version 3. Version 2 has no spread/ lines. Version 1 has no seen/ lines either, and a checksum as its task.
+// Lines of other kinds are ignored.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace planner::apply {
+
+struct NodeProgress {
+  std::string was = {}, seen = {}, worked = {}, boot = {};
+};
+
+struct MaintenanceProgress {
+  std::string task;
+  std::map<std::string, NodeProgress> nodes;
+  /// These fields describe the batch that has begun, and not ended.
+  std::vector<std::string> unfinished;
+  std::map<std::string, int> had;
+  std::set<std::string> spread;
+
+  void remember(const std::string& key, const std::string& value);
+  /// Returns true if the same kind of work has written the file. `release` is empty unless that is an upgrade.
+  bool is_of(const std::string& release, bool reboots) const;
+};
+
+MaintenanceProgress read_progress_file(std::string_view text);
+
+}  // namespace planner::apply

@@ -1,0 +1,78 @@
+#include "planner/commands/apply/writes.hpp"
+
+#include <fmt/format.h>
+
+#include <nlohmann/json.hpp>
+#include <sstream>
+
+namespace planner::apply {
+namespace {
+
+using deploy::set_at;
+using deploy::Spec;
+
+constexpr std::string_view kForcePath = "TaskTemplate/ForceUpdate";
+
+deploy::SpecPath label_path(std::string_view key) { return {"Labels", std::string(key)}; }
+
+struct Policy {
+  std::int64_t parallelism = 1;
+  std::string order, failure_action;
+
+  bool operator==(const Policy&) const = default;
+};
+
+Policy policy_of(const deploy::RunningService& service) {
+  const Spec& config = deploy::at(*service.comparable, "UpdateConfig");
+  return {deploy::number_at(config, "Parallelism"), deploy::text_at(config, "Order"),
+          deploy::text_at(config, "FailureAction")};
+}
+
+void set_policy(Spec& spec, const Policy& policy) {
+  set_at(spec, "UpdateConfig/Parallelism", policy.parallelism);
+  set_at(spec, "UpdateConfig/Order", policy.order);
+  set_at(spec, "UpdateConfig/FailureAction", policy.failure_action);
+}
+
+}  // namespace
+
+std::optional<std::string> changed_node(const Present& present, const std::string& node_id, const NodeChange& change) {
+  for (const Spec& node : deploy::parse_spec(present.answers.nodes)) {
+    if (deploy::text_at(node, "ID") != node_id) continue;
+    const Spec& stored = deploy::at(node, "Spec");
+    Spec spec = stored;
+    if (!change.availability.empty()) set_at(spec, "Availability", change.availability);
+    if (!change.role.empty()) set_at(spec, "Role", change.role);
+    for (const auto& [key, value] : change.add) set_at(spec, label_path(key), value);
+    for (const std::string& key : change.remove) set_at(spec, label_path(key), nullptr);
+    if (spec != stored) return deploy::text_of_spec(spec);
+  }
+  return std::nullopt;
+}
+
+std::int64_t forced_updates_of(const deploy::RunningService& service) {
+  return deploy::number_at(*service.json, kForcePath);
+}
+
+std::string forced_service(const deploy::RunningService& service, const ForcedUpdate& update) {
+  Spec spec = *service.json;
+  set_at(spec, kForcePath, forced_updates_of(service) + 1);
+  const Policy own = policy_of(service), careful{1, update.starts_first ? "start-first" : "stop-first", "pause"};
+  if (own == careful) return deploy::text_of_spec(spec);
+  if (deploy::at(spec, label_path(kPolicyLabel)).is_null())
+    set_at(spec, label_path(kPolicyLabel), fmt::format("{} {} {}", own.parallelism, own.order, own.failure_action));
+  set_policy(spec, careful);
+  return deploy::text_of_spec(spec);
+}
+
+std::optional<std::string> service_with_own_policy(const deploy::RunningService& service) {
+  std::istringstream words(deploy::text_at(deploy::at(*service.json, label_path(kPolicyLabel)), ""));
+  Policy own;
+  if (!(words >> own.parallelism >> own.order >> own.failure_action)) return std::nullopt;
+  Spec spec = *service.json;
+  set_at(spec, label_path(kPolicyLabel), nullptr);
+  set_policy(spec, own);
+  return deploy::text_of_spec(spec);
+}
+
+}  // namespace planner::apply
