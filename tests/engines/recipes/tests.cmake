@@ -7,6 +7,7 @@ add_script_test(mariadb_images PART recipes FIXTURE COMMAND engines/recipes/save
 set(NEED_IDLE_MACHINE
   recipe_traefik_updates recipe_traefik_renewal     # No request may fail.
   recipe_redis_power_cuts recipe_redis_network_cut  # No write may be lost, although the replication is asynchronous.
+  recipe_redis_reboots                              # The same holds here.
   recipe_mariadb_wordpress journey)                 # These run a whole application.
 
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/cases.txt)
@@ -23,6 +24,9 @@ foreach(line ${RECIPE_CASES})
   endif()
   add_test_on_both_engines(${name} ${options} COMMAND engines/${program} ${words} ${SWARMPLAN} ${RECIPE_IMAGES})
 endforeach()
+
+add_script_test(recipe_valkey_reboots PART recipes MINUTES 5 NEEDS recipe_images ALONE
+  COMMAND engines/recipes/redis/reboots valkey ${SWARMPLAN} ${RECIPE_IMAGES})
 
 # `./dev test recipes ARCHIVE` runs the same cases with the images of an archive, on the system's engine.
 add_script_test(given_images_refused COMMAND engines/recipes/given_images_refused at_once)

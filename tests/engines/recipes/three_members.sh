@@ -170,10 +170,11 @@ cut_all_power() {
   nothing_lost 'all nodes lost their power'
 }
 
-# Writes maintain.sh, and the command ./restart for it.
-write_maintenance() {
+# restart_engines OPTION...: lets maintain restart every engine. It must need no --check and no --allow.
+restart_engines() {
   here=$here/../../swarm write_restart
   # The engines start again with the same storage driver.
   sed -i 's/ && engine_start_again/ \&\& engine_options=(--storage-driver overlay2)&/' restart
-  on a1 "$swarmplan" maintain --live --format sh >maintain.sh
+  run 0 apply maintain --run ./restart --timeout 180 "$@"
+  [[ $(sort restarted | xargs) == 'a1 b1 c1' ]] || fail "the engines restarted so: $(xargs <restarted)"
 }

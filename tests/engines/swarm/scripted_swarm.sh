@@ -1,7 +1,7 @@
-# The tests that run the scripts of migrate and maintain on real engines source this file after engines.sh. A host name
+# The tests that run migrate and maintain on real engines source this file after engines.sh. A host name
 # is a letter, which is its zone, and a digit. `witness` names the manager that the test itself asks.
 # shellcheck shell=bash
-# shellcheck disable=SC2154  # the test sets here and witness
+# shellcheck disable=SC2154  # the test sets here, swarmplan and witness
 
 fail() {
   printf 'FAILED: %s\n' "$*" >&2
@@ -18,9 +18,29 @@ run() {
   [[ $code == "$1" ]] || fail "${*:2} ended with $code instead of $1:"$'\n'"$output"
 }
 
-# killed_after PATTERN SCRIPT ARGUMENT...: runs the script, and sends it SIGKILL as soon as a docker command of that
-# pattern has returned.
-killed_after() { KILL_AFTER=$1 run 137 setsid bash "${@:2}"; }
+# apply ARGUMENT...: runs a command of swarmplan with --apply, connected to the witness.
+apply() { DOCKER_HOST=$(engine_socket "$witness") "$swarmplan" "$@" --apply; }
+
+# apply_and COMMAND ARGUMENT...: does the same, and runs the shell command after each change of the Swarm, while
+# swarmplan waits for the answer. The command reads the request, and finds the process ID of swarmplan in $applying.
+apply_and() {
+  mkdir -p relayed
+  cat >relayed/docker <<END
+#!/bin/bash
+[[ \$* != 'system dial-stdio' ]] || exec /usr/bin/python3 '$here/after_change.py' "\$AFTER_CHANGE" '$(command -v docker)' "\$@"
+exec '$(command -v docker)' "\$@"
+END
+  chmod +x relayed/docker
+  # shellcheck disable=SC2016  # for the inner shell
+  AFTER_CHANGE=$1 PATH=$PWD/relayed:$PATH DOCKER_HOST=$(engine_socket "$witness") \
+    bash -c 'applying=$$ exec "$@"' bash "$swarmplan" "${@:2}" --apply
+}
+
+# killed_after CONDITION ARGUMENT...: sends swarmplan SIGKILL after the first change for which that command succeeds.
+killed_after() { run 137 apply_and "$1 && kill -KILL \$applying" "${@:2}"; }
+
+# Prints the line of the table [cluster] that ties a spec to the Swarm.
+swarm_id() { ask info --format 'swarm_id = "{{.Swarm.Cluster.ID}}"'; }
 
 address_for() { printf '192.0.2.%d' "$((($(printf '%d' "'$1") - 96) * 9 + ${1:1}))"; }
 
@@ -34,8 +54,7 @@ boot() {
     cat >on <<'END'
 #!/bin/bash
 # Replaces ssh.
-DOCKER_HOST=unix:///run/engines/$1.sock "${@:2}" || exit
-[[ ${*:2} != docker\ ${KILL_AFTER:-none}* ]] || kill -KILL 0
+DOCKER_HOST=unix:///run/engines/$1.sock exec "${@:2}"
 END
     chmod +x on
     export SWARMPLAN_ON=$PWD/on DOCKER_CONFIG=$PWD/config
@@ -46,7 +65,7 @@ END
   for name; do tar -C box -c . | docker -H "$(engine_socket "$name")" import - box:1 >/dev/null; done
 }
 
-# write_restart: writes ./restart, a command for maintain.sh that restarts the engine. It adds a line to `restarted`:
+# write_restart: writes ./restart, a command for maintain --run that restarts the engine. It adds a line to `restarted`:
 # the name of the node, followed by the containers that still ran.
 write_restart() {
   cat >restart <<END

@@ -23,7 +23,7 @@ add_script_test(stable_engine PART second-engine FIXTURE COMMAND engines/swarm/n
 add_script_test(snapshot_on_stable_engines PART second-engine NEEDS stable_engine
   COMMAND engines/swarm/snapshot_on_engines ${SWARMPLAN} ${DOWNLOADS}/stable_engine)
 
-# Scripts build and change a Swarm.
+# A script builds a Swarm, and the program changes it.
 add_script_test(bootstrap_on_engines PART engines COMMAND engines/swarm/bootstrap_on_engines ${SWARMPLAN} ${SWARM}/bootstrap.toml)
 foreach(name migrate_on_engines maintain_on_engines moves_on_engines)
   add_script_test(${name} PART engines MINUTES 5 COMMAND engines/swarm/${name} ${SWARMPLAN} ${NEWER_ENGINE})
