@@ -18,11 +18,11 @@
 namespace cli {
 namespace {
 
-/// Returns the command line that takes the steps. It names the layout only if that is a spec.
-std::string with_apply(const char* command, const std::string& layout, const LiveArguments& swarm,
+/// Returns the command line that takes the steps. `spec` may be empty.
+std::string with_apply(const char* command, const std::string& spec, const LiveArguments& swarm,
                        const planner::model::PlaceLabels& places, const VariableArguments& variables = {}) {
   std::vector<std::string> words{"swarmplan", command};
-  if (!layout.empty() && layout != "-") words.push_back(layout);
+  if (!spec.empty()) words.push_back(spec == "-" ? "SPEC" : spec);
   if (!swarm.context.empty()) words.insert(words.end(), {"--context", swarm.context});
   return planner::text::shell_command(words) + typed_options(places, variables) + " --apply";
 }
@@ -64,6 +64,8 @@ OperationOptions options_of(const ApplyArguments& apply) {
 
 template <class Command>
 ExitCode apply_to_swarm(const Command& arguments, Streams& streams) {
+  if (!arguments.places.hosts.empty() && arguments.places.by.empty())
+    throw Error(ExitCode::bad_input, "--hosts is a pattern for host names. For a file of addresses, use --addresses");
   exit_when_interrupted("\nswarmplan: interrupted. Run the same command again to finish.\n");
   return apply_steps(arguments, real_surroundings(arguments.swarm.context, arguments.apply.ssh), streams);
 }
@@ -124,9 +126,10 @@ ExitCode command(const MaintainArguments& arguments, Streams& streams) {
     spec = {spec_name, read[spec_name]};
   }
   const JudgedInput input = read_judged_input(live ? "" : arguments.spec, arguments.swarm, arguments.root, streams);
+  const bool has_spec =
+      spec || planner::intake::kind_of(arguments.spec, input.layout.text) == planner::intake::FileKind::spec;
   const std::string typed =
-      with_apply("maintain", arguments.spec.ends_with(".toml") ? arguments.spec : "", arguments.swarm, arguments.places,
-                 arguments.variables) +
+      with_apply("maintain", has_spec ? arguments.spec : "", arguments.swarm, arguments.places, arguments.variables) +
       (arguments.engine.empty() ? " --reboot" : " --engine " + arguments.engine + " --run COMMAND");
   const planner::pipeline::StepsAnswer answer =
       planner::pipeline::maintain({input.layout.name, input.layout.text}, spec, arguments.engine,

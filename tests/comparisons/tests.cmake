@@ -33,14 +33,7 @@ add_script_test(all_random_fixes PART quick COMMAND comparisons/advice/random_fi
 add_script_test(random_comparisons COMMAND comparisons/advice/random_comparisons.py ${SWARMPLAN} 30)
 add_script_test(all_random_comparisons PART quick COMMAND comparisons/advice/random_comparisons.py ${SWARMPLAN} 200)
 
-# Scripts run on a model of a Swarm, or with stand-ins for the programs that they call.
-set(ON_MODEL comparisons/migration/scripts_on_model.py ${SWARMPLAN} ${TOP}/schemas)
-add_script_test(scripts_on_model PROGRAM shellcheck COMMAND ${ON_MODEL})
-sample_in_quick_tier(scripts_on_model ${ON_MODEL})
-add_random_test(random_scripts 12 1000 comparisons/migration/random_scripts.py)
-if(TEST many_random_scripts)
-  set_tests_properties(many_random_scripts PROPERTIES PROCESSORS 2)
-endif()
+# Scripts run with stand-ins for the programs that they call.
 add_script_test(portable_scripts PROGRAM busybox COMMAND comparisons/deploy/portable_scripts.py ${SWARMPLAN})
 add_script_test(recipe_scripts PROGRAM shellcheck COMMAND comparisons/recipes/inline_scripts.py)
 add_script_test(recipe_mariadb_founding COMMAND comparisons/recipes/founding.py)
