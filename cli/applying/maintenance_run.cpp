@@ -42,7 +42,8 @@ class MaintenanceRun {
  private:
   bool is_dry_run() const { return operation_.options.is_dry_run; }
   void check_progress_file(bool has_swarm) const;
-  void plan(const apply::Evaluation& evaluation);
+  std::string plan(const apply::Evaluation& evaluation);
+  void announce(const std::string& order);
   Machines machines_of(const Names& names);
   bool is_done(const std::string& name) const;
   void take_all();
@@ -60,6 +61,7 @@ class MaintenanceRun {
   std::vector<Names> batches_;
   std::size_t batch_ = 0;  // its number
   std::set<std::string> to_spread_;
+  bool breaks_a_service_ = false;
   Names left_out_;
 };
 
@@ -77,18 +79,25 @@ void MaintenanceRun::check_progress_file(bool has_swarm) const {
                             work_.progress_file));
 }
 
-void MaintenanceRun::plan(const apply::Evaluation& evaluation) {
+/// Returns the text of the order.
+std::string MaintenanceRun::plan(const apply::Evaluation& evaluation) {
   const planner::migration::Side swarm = evaluation.side();
   const planner::changes::PlannedMaintenance planned =
       planner::pipeline::plan_maintenance(evaluation.opened, swarm, work_.engine, operation_.terms.inputs);
-  const int columns = streams_.columns_out.value_or(planner::text::kPageWidth);
-  print(streams_, planner::changes::emit_applied_maintenance(planned, columns).text() + "\n", Look::report);
-  streams_.out.flush();
+  batches_.clear();
   for (const planner::failure::RebootBatch& batch : planned.order.batches)
     batches_.push_back(planner::changes::names_in(planned, batch));
   for (const planner::failure::ForceUpdate& update : planned.order.spread_again)
     if (update.risk.empty()) to_spread_.insert(update.service);
-  if (planned.upgrade && breaks_a_service(*planned.upgrade))
+  breaks_a_service_ = planned.upgrade && breaks_a_service(*planned.upgrade);
+  const int columns = streams_.columns_out.value_or(planner::text::kPageWidth);
+  return planner::changes::emit_applied_maintenance(planned, columns).text() + "\n";
+}
+
+void MaintenanceRun::announce(const std::string& order) {
+  print(streams_, order, Look::report);
+  streams_.out.flush();
+  if (breaks_a_service_)
     operation_.refuse("the upgrade is not safe",
                       {{"", "It breaks what is marked BREAKS above.", "Fix that first.", {"upgrade"}}});
 }
@@ -217,14 +226,18 @@ void MaintenanceRun::run() {
   const Names unfinished = notes_.all().unfinished;
   const std::unique_ptr<const apply::Evaluation> evaluation = operation_.begin(!unfinished.empty());
   check_progress_file(true);
-  plan(*evaluation);
-  if (!unfinished.empty()) operation_.show("Going on with " + planner::text::enumerate(unfinished));
-  if (is_dry_run()) {
-    operation_.expected.away = reboot_of(machines_of(unfinished), false).nodes;
-    operation_.settle();
-  }
+  std::string order = plan(*evaluation);
   try {
-    if (!unfinished.empty() && !is_dry_run()) resume(machines_of(unfinished));
+    if (!unfinished.empty() && !is_dry_run()) {
+      operation_.show("Going on with " + planner::text::enumerate(unfinished));
+      resume(machines_of(unfinished));
+      order = plan(*operation_.evaluate());  // The first order was found for a Swarm that lacked these nodes.
+    }
+    announce(order);
+    if (is_dry_run()) {
+      operation_.expected.away = reboot_of(machines_of(unfinished), false).nodes;
+      operation_.settle();
+    }
     take_all();
     if (!is_dry_run()) restore_policies(operation_);
   } catch (const Error& error) {

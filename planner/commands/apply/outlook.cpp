@@ -170,6 +170,11 @@ void OutlookFinder::add_service(const deploy::RunningService& service) {
 }
 
 void OutlookFinder::add_data(const ServiceMoves& moves) {
+  const Part& part = evaluation_.application.parts[moves.part];
+  if (part.service.data.unmounted && !part.is_member())
+    add_risk("data:" + moves.name,
+             fmt::format("{} has its data in no mount, so it would lose it with its task on {}.", moves.name, nodes_),
+             "Save the data, and mount a volume for it.");
   if (action_.change ? moves.moves_freely : !moves.may_be_misplaced()) return;
   add_risk("data:" + moves.name,
            fmt::format("A task of {} would leave its {} behind on {}.", moves.name,
@@ -235,6 +240,11 @@ void OutlookFinder::add_quorum(const Store& store, const Part& part) {
     add_risk("quorum:" + store.id,
              fmt::format("Without {}, {} may stop: {}.", nodes_, store.id, application::why_it_stops({&part, outcome})),
              "This shows what would keep it up: swarmplan report --live");
+  else if (part.basis.assumed && outcome.left - part.members.unseen < part.members.needs)
+    add_risk("unseen:" + store.id,
+             fmt::format("Without {}, {} needs a member that its settings name, and that does not run in this Swarm.",
+                         nodes_, store.id),
+             "If that member runs elsewhere, declare the quorum with all its members under [quorums] in the spec.");
 }
 
 /// Such a quorum is not protected. The target of a migration may have one that is still to be deployed.

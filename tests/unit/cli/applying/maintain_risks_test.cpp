@@ -38,6 +38,33 @@ TEST_CASE("a member goes down only when the others have caught up") {
   }
 }
 
+TEST_CASE("a member that is not in the Swarm does not count") {
+  std::vector<Service> members = pinned_etcd();
+  SUBCASE("the members are pinned") {}
+  SUBCASE("they are not") {
+    for (Service& member : members) member.constraints = {kOnWorkers};
+  }
+  members.pop_back();
+  Situation lab(nodes(), members);
+  lab.expect(1, with(kCheckedReboot, {"--allow=data:shop_etcd1"}), "--allow unseen:shop_etcd");
+}
+
+TEST_CASE("a pin does not keep data that is in no mount") {
+  Situation lab(nodes(), {{.name = "shop_db", .image = "postgres:16", .constraints = {"node.hostname == b1"}}});
+  lab.expect(1, with(kReboot, {"--allow=shop_db"}), "shop_db has its data in no mount");
+  CHECK(lab.swarm.log.empty());
+}
+
+TEST_CASE("a service that the spec lacks is spared like any other, and its passwords stay unsaid") {
+  Situation lab(nodes(), {{.name = "other_queue",
+                           .image = "rabbitmq:4",
+                           .constraints = {"node.hostname == c1"},
+                           .arguments = {"--password=hunter2hunter2"}}});
+  lab.write("cluster.toml", spec_of(nodes()));
+  lab.expect(1, kReboot, "--allow other_queue");
+  CHECK((lab.run(kReboot).output + test::read_file("maintain.progress")).find("hunter2") == std::string::npos);
+}
+
 TEST_CASE("a paused node may have a member, and is paused again") {
   Situation lab(with_holders("b3 c3"), {etcd("shop_etcd", kOnHolders, std::nullopt)});
   lab.set_availability("b2", "pause");

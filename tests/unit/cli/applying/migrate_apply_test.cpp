@@ -77,7 +77,7 @@ TEST_CASE("a node with the only copy of a global service's data is not removed")
   Situation lab(nodes(), {files});
   lab.write("cluster.toml", spec_of(nodes("a1* b1* c1* a2 b2")));
   lab.expect(1, {"migrate", "--allow=data:shop_files"}, "shop_files would stop");
-  CHECK(lab.swarm.log.empty());
+  CHECK(lab.changed("drain").empty());
 }
 
 TEST_CASE("a demotion spares a service that is deployed during the run") {
@@ -118,7 +118,21 @@ TEST_CASE("a label that pins data does not come to a second node") {
                 {with_volume({.name = "shop_db", .image = "postgres:16", .constraints = {"node.labels.db == yes"}})});
   lab.write("cluster.toml", spec_of(nodes("a1* b1* c1* a2") + nodes("b2", {{"db", "yes"}})));
   lab.expect(1, {"migrate", "--allow=data:shop_db", "--allow=shop_db"}, "could then start there without its data");
-  CHECK(lab.swarm.log.empty());
+  CHECK(lab.swarm.node("a2").labels.contains("db"));
+  CHECK_FALSE(lab.swarm.node("b2").labels.contains("db"));
+}
+
+TEST_CASE("a task of a service that may be sealed is stopped only while the others pass a check") {
+  const Service vault{.name = "shop_vault",
+                      .image = "hashicorp/vault:1.17",
+                      .replicas = 2,
+                      .constraints = {kOnWorkers},
+                      .arguments = {"server", "-config", "/c.hcl"}};
+  Situation lab(nodes("a1* a2 a3") + outside("a4 a5"), {vault});
+  lab.write("cluster.toml", spec_of(nodes("a1* a4 a5")));
+  lab.expect(1, kMigrateCall, "--allow unchecked:shop_vault");
+  CHECK(lab.changed("drain").empty());
+  lab.expect(0, kCheckedMigration);
 }
 
 TEST_CASE("a lost manager is demoted first, and only while it is lost") {

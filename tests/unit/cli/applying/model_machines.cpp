@@ -240,7 +240,7 @@ std::vector<Node> operator+(std::vector<Node> first, const std::vector<Node>& se
 }
 
 Service with_volume(Service service) {
-  service.mounts = {{"volume", "/data"}};
+  service.mounts = {{"volume", service.image.starts_with("postgres") ? "/var/lib/postgresql/data" : "/data"}};
   return service;
 }
 

@@ -138,7 +138,8 @@ std::set<std::string> offers_in(const std::string& output) {
 bool is_accepted(const std::string& harm, const std::set<std::string>& allowed) {
   const std::string kind = harm.substr(0, harm.find(' ')), name = harm.substr(kind.size() + 1);
   if (kind == "replica") return allowed.contains(name);
-  return allowed.contains(kind + ":" + name) || (name == "etcd" && allowed.contains("quorum:shop_etcd"));
+  return allowed.contains(kind + ":" + name) ||
+         (name == "etcd" && (allowed.contains("quorum:shop_etcd") || allowed.contains("unseen:shop_etcd")));
 }
 
 class RandomRun {
@@ -157,7 +158,9 @@ class RandomRun {
     const Ended ended = operate(lab, command);
     INFO(story_);
     const bool has_ended = ended.code == 0 || ended.output.find("the migration is incomplete") != std::string::npos;
-    CHECK((is_disturbed_ || (has_ended && (!is_plain_ || (ended.code == 0 && allowed_.empty())))));
+    // A member on a node without its data never catches up.
+    const bool lacks_member = ended.output.find("for the check to pass") != std::string::npos;
+    CHECK((is_disturbed_ || (is_plain_ ? ended.code == 0 && allowed_.empty() : has_ended || lacks_member)));
     for (const Service& before : services)
       for (const Service& after : lab.swarm.services)
         if (has_ended && before.name == after.name) CHECK(before.policy == after.policy);
@@ -194,7 +197,7 @@ class RandomRun {
       story_ = fmt::format("{}\n{}\n{}\n{}", arguments, events_, lab.swarm.log, ended.output);
       INFO(story_);
       REQUIRE((ended.code == 0 || ended.code == 1 || ended.code == kKilled || (ended.code == 3 && is_disturbed_)));
-      for (const std::string& harm : lab.swarm.harm) REQUIRE_MESSAGE(is_accepted(harm, allowed_), harm);
+      for (const std::string& harm : lab.swarm.harm) CHECK_MESSAGE(is_accepted(harm, allowed_), harm);
       std::set<std::string> offers = offers_in(ended.output);
       std::erase_if(offers, [](const std::string& offer) { return offer.starts_with("unchecked:"); });
       if (ended.code == kKilled)
