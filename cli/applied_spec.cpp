@@ -5,20 +5,19 @@
 #include "cli/commands.hpp"
 #include "cli/input_files.hpp"
 #include "cli/input_text.hpp"
-#include "planner/commands/pipeline/swarm_steps.hpp"
 
 namespace cli {
 
 AppliedSpec::AppliedSpec(const std::string& file, const VariableArguments& variables,
                          const planner::model::PlaceLabels& places, const std::string& root,
-                         const ApplyArguments& apply, Streams& streams) {
+                         const ApplyArguments& apply, Streams& streams, planner::pipeline::EnvFiles env_files) {
   planner::model::InputFiles inputs = input_files(read, variables, places, bounds_of(root));
   if (!file.empty()) {
     const std::string name = shown_name(file), text = read_text(file, streams);
     require_kind(name, text, planner::intake::Wanted::spec, "--apply");
     read[name] = text;
     opened_ = planner::pipeline::open_layout(text, name, inputs);
-    errors = planner::pipeline::refuse_steps(opened_, name, false);
+    errors = planner::pipeline::refuse_steps(opened_, name, false, env_files);
     if (!errors.empty() || !opened_.cluster) return;
     stack_ = planner::stackfile::make_stack(*opened_.cluster);
     side_.emplace(planner::migration::Side{name, *opened_.cluster, stack_});

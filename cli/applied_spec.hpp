@@ -9,6 +9,7 @@
 #include "cli/console/streams.hpp"
 #include "planner/base/text/sources.hpp"
 #include "planner/commands/apply/evaluation.hpp"
+#include "planner/commands/pipeline/swarm_steps.hpp"
 
 namespace cli {
 
@@ -17,7 +18,8 @@ class AppliedSpec {
  public:
   /// With an empty `file`, the terms have no spec.
   AppliedSpec(const std::string& file, const VariableArguments& variables, const planner::model::PlaceLabels& places,
-              const std::string& root, const ApplyArguments& apply, Streams& streams);
+              const std::string& root, const ApplyArguments& apply, Streams& streams,
+              planner::pipeline::EnvFiles env_files = planner::pipeline::EnvFiles::required);
   AppliedSpec(const AppliedSpec&) = delete;
   AppliedSpec& operator=(const AppliedSpec&) = delete;
 

@@ -158,9 +158,10 @@ struct PrintArguments {
   std::string file;       // with `values`: print this file of the service hosts instead
   std::string stack;      // stack: which one of several to print
   std::string from_live;  // stack: name of one that runs; `spec` is then a dump, or empty to ask the Swarm
-  std::string context;    // of the docker client, with `from_live`
+  std::string context;    // of the docker client, with `from_live` or --apply
   VariableArguments variables;
-  std::string root;  // as in PlanArguments
+  std::string root;      // as in PlanArguments
+  ApplyArguments apply;  // labels
 };
 
 struct SnapshotArguments {

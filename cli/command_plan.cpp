@@ -262,7 +262,7 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
   if ((!difference.text.empty() || written.changed.empty()) &&
       std::ranges::count(planned.findings, planner::text::Severity::error, &planner::text::Finding::severity) > 0)
     notes += Message("Fix the errors of this plan before you deploy: swarmplan lint {}\n", file);
-  if (!planned.relabel.empty() && changes_plan_of("labels.sh", written, planned.artifacts))
+  if (!planned.relabel.empty() && changes_plan_of("bootstrap.sh", written, planned.artifacts))
     notes += Message("note: {}.\nRun {}/labels.sh before you deploy.\n", planned.relabel, arguments.directory);
   notes += changed_script_words(written, planned.artifacts, arguments.directory);
   print_outcome(arguments, planned, written, difference, notes, streams);

@@ -1,10 +1,15 @@
-// stack, labels, bootstrap, machines: print one artifact.
+// stack, labels, bootstrap, machines: print one artifact, or set the labels.
+#include <filesystem>
+
+#include "cli/applied_spec.hpp"
+#include "cli/applying/label_run.hpp"
 #include "cli/ask_swarm.hpp"
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/input_files.hpp"
 #include "cli/input_text.hpp"
 #include "cli/print_values.hpp"
+#include "cli/process/interruption.hpp"
 #include "planner/commands/pipeline/import_swarm.hpp"
 #include "planner/commands/pipeline/plan.hpp"
 #include "planner/commands/pipeline/stopping_findings.hpp"
@@ -26,7 +31,20 @@ ExitCode print_live_stack(const PrintArguments& arguments, Streams& streams) {
 
 }  // namespace
 
+ExitCode apply_steps(const PrintArguments& arguments, const Surroundings& around, Streams& streams) {
+  const AppliedSpec spec(arguments.spec, arguments.variables, {}, arguments.root, arguments.apply, streams,
+                         planner::pipeline::EnvFiles::optional);
+  if (!spec.errors.empty()) return report_invalid(spec.errors, spec.read, streams);
+  Operation operation(around, spec.terms, {arguments.apply.timeout.value_or(0), arguments.apply.is_dry_run}, streams);
+  run_labelling(operation, streams);
+  return ExitCode::done;
+}
+
 ExitCode command(const PrintArguments& arguments, Streams& streams) {
+  if (arguments.apply.is_asked) {
+    exit_when_interrupted("\nswarmplan: interrupted. Run the same command again to finish.\n");
+    return apply_steps(arguments, real_surroundings(arguments.context, {}), streams);
+  }
   if (!arguments.from_live.empty()) return print_live_stack(arguments, streams);
   if (arguments.values) return print_with_values(arguments, streams);
   const std::string file = shown_name(arguments.spec);
@@ -34,6 +52,8 @@ ExitCode command(const PrintArguments& arguments, Streams& streams) {
   planner::text::Sources read;
   planner::model::InputFiles inputs = input_files(read, arguments.variables, {}, bounds_of(arguments.root));
   inputs.only_stack = arguments.stack;
+  if (std::error_code failed; arguments.what == "labels")  // The script may be saved in any folder.
+    inputs.spec_from_plan = std::filesystem::current_path(failed).string();
   const planner::pipeline::Printed printed = planner::pipeline::print(
       text, file, arguments.what + "-" + (arguments.explain ? "changes" : arguments.format), inputs);
   read[file] = text;
@@ -52,7 +72,7 @@ ExitCode command(const PrintArguments& arguments, Streams& streams) {
     print(streams, printed.content, Look::source);
   streams.out.flush();
   if (!printed.relabel.empty())
-    tell(streams, "note: {}.\nRun labels.sh before you deploy; swarmplan labels {} prints it.\n", printed.relabel,
+    tell(streams, "note: {}.\nBefore you deploy, run: swarmplan labels {} --apply\n", printed.relabel,
          arguments.spec);
   for (const std::string& line : printed.variables_note)
     tell(streams, "{}{}\n", &line == &printed.variables_note.front() ? "note: " : "", line);

@@ -407,7 +407,12 @@ void add_stack(Options& options, Arguments& arguments) {
 void add_labels(Options& options, Arguments& arguments) {
   PrintArguments& print = std::get<PrintArguments>(arguments);
   add_spec(options, print.spec);
-  options.push_back(choice("--format", print.format, kFormat, {"sh", "commands", "json"}));
+  options.push_back(choice("--format", print.format, "Output format; sh prints a script that runs --apply",
+                           {"commands", "json", "sh"}));
+  add_apply(options, print.apply, "Label the nodes of the Swarm that the Docker client connects to",
+            "Accept the risk that a refusal names, such as data:SERVICE, SERVICE or swarm; repeatable");
+  options.push_back({"--context", &print.context, "NAME", kContext, {.needs = "--apply"}});
+  add_variables(options, print.variables);
   add_root(options, print.root);
 }
 
@@ -683,7 +688,7 @@ Arguments start_maintain() {
   maintain.apply.timeout = kSlowReboot;
   return maintain;
 }
-Arguments start_labels() { return start_print("labels", "sh"); }
+Arguments start_labels() { return start_print("labels", "commands"); }
 Arguments start_machines() { return start_print("machines", "text"); }
 Arguments start_bootstrap() { return start_print("bootstrap", "sh"); }
 
@@ -727,9 +732,9 @@ constexpr Example kStack[] = {{"stack cluster.toml", "the stack file on standard
                               {"stack cluster.toml --explain", "the changes to the Compose files", 0},
                               {"stack --values | docker stack deploy -c - shop", "deploy with Docker alone", 0},
                               {"stack --from-live shop >shop.yml", "recover the file of a running stack", 0}};
-constexpr Example kLabels[] = {{"labels cluster.toml --format commands", "a docker command for each node", 5},
-                               {"labels cluster.toml --format json", "the labels of every node", 10},
-                               {"labels cluster.toml", "the script, which also guards pinned data", 0}};
+constexpr Example kLabels[] = {{"labels cluster.toml --apply", "label the nodes, and guard pinned data", 0},
+                               {"labels cluster.toml", "a docker command for each node", 7},
+                               {"labels cluster.toml --format json", "the labels of every node", 10}};
 constexpr Example kMachines[] = {{"machines cluster.toml", "the machines to provision", 12},
                                  {"machines cluster.toml --format tfvars", "the same for OpenTofu or Terraform", 0},
                                  {"machines cluster.toml --format cloud-init", "user data that installs Docker", 0}};
@@ -844,7 +849,7 @@ constexpr std::array<CommandEntry, 24> kCommands{{
     {kParts, "stack", "Print the stack file for docker stack deploy", start_stack, add_stack, kStack, kStackGroups},
     {kParts, "machines", "Print the machines to create, and their user data", start_machines, add_machines, kMachines},
     {kParts, "bootstrap", "Print the script that creates the Swarm", start_bootstrap, add_bootstrap, kBootstrap},
-    {kParts, "labels", "Print a script or commands that label the nodes", start_labels, add_labels, kLabels},
+    {kParts, "labels", "Label the nodes, or print the commands for that", start_labels, add_labels, kLabels},
     {kParts, "diagram", "Draw the layout and the services, also after a failure", start<DiagramArguments>, add_diagram,
      kDiagram, kFailureGroups},
     {kParts, "fmt", "Print a spec in canonical TOML", start<FmtArguments>, add_fmt, kFmt},

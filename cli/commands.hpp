@@ -35,6 +35,7 @@ ExitCode command(const CompletionArguments& arguments, Streams& streams);
 ExitCode command(const CompleteArguments& arguments, Streams& streams);
 
 /// These are the commands with --apply, in surroundings that a test can replace.
+ExitCode apply_steps(const PrintArguments& arguments, const Surroundings& around, Streams& streams);
 ExitCode apply_steps(const MigrateArguments& arguments, const Surroundings& around, Streams& streams);
 ExitCode apply_steps(const MaintainArguments& arguments, const Surroundings& around, Streams& streams);
 

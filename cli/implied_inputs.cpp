@@ -34,6 +34,10 @@ bool take_default_spec(const std::function<bool(const char*)>& is_given, Argumen
     (migrate->swarm.asked() ? migrate->spec : migrate->to) = kDefaultSpec;
     return true;
   }
+  if (auto* print = std::get_if<PrintArguments>(&arguments); print != nullptr && print->apply.is_asked) {
+    if (!is_given("SPEC")) print->spec = kDefaultSpec;
+    return !is_given("SPEC");
+  }
   bool gives_files = is_given("--stack") && !std::holds_alternative<PrintArguments>(arguments);
   if (const auto* report = std::get_if<ReportArguments>(&arguments)) gives_files = !report->swarm.stacks.empty();
   constexpr std::array kInputOptions{"SPEC", "PATH", "--compose-file", "--live", "--context", "--from-live"};

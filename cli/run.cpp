@@ -35,7 +35,7 @@ bool runs_programs(const Arguments& arguments) {
         else if constexpr (requires { command.swarm.live; })
           return command.swarm.asked();
         else if constexpr (requires { command.from_live; })
-          return !command.from_live.empty() && command.spec.empty();
+          return command.apply.is_asked || (!command.from_live.empty() && command.spec.empty());
         else
           return false;
       },

@@ -41,9 +41,6 @@ void form(RehearsalContext& context) {
   const double start = now();
   context.speaker.doing(1, fmt::format("bootstrap.sh joins {} machines to a Swarm", context.engines.size()));
   run_bootstrap(context);
-  context.speaker.doing(1, "labels.sh checks the labels of every node");
-  if (const std::string said = run_labels(context); said.find("nothing to do") == std::string::npos)
-    throw Error(ExitCode::machine, Message("labels.sh found wrong labels after bootstrap.sh:\n{}", Lines{said}));
   if (!wait_until_whole(context, 600))
     throw Error(ExitCode::machine, "the Swarm from bootstrap.sh is not complete after ten minutes");
   context.speaker.formed(now() - start);

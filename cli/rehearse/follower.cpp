@@ -153,13 +153,6 @@ void run_bootstrap(RehearsalContext& context) {
   expect_success(run_program(bootstrap), "bootstrap.sh");
 }
 
-std::string run_labels(RehearsalContext& context) {
-  const Outcome outcome = run_program(script(context, "labels.sh", context.plan.labels,
-                                             "DOCKER_HOST=" + socket_of(context.at(managers_on(context).front()))));
-  expect_success(outcome, "labels.sh");
-  return outcome.out;
-}
-
 std::vector<planner::runbook::RunbookStep> steps_of(const RehearsalContext& context, std::string_view heading) {
   const auto section = context.plan.runbook_steps.find(std::string(heading));
   if (section == context.plan.runbook_steps.end()) return {};

@@ -1,5 +1,5 @@
 #pragma once
-// Follows a plan as it is printed: runs bootstrap.sh, labels.sh and the commands of RUNBOOK.md, and checks
+// Follows a plan as it is printed: runs bootstrap.sh and the commands of RUNBOOK.md, and checks
 // what the runbook says they must print.
 #include <map>
 #include <span>
@@ -15,9 +15,6 @@ namespace cli::inline rehearse {
 /// Uses SWARMPLAN_ON, and supplies the addresses that the spec lacks. Throws Error with the script's output if it
 /// fails.
 void run_bootstrap(RehearsalContext& context);
-
-/// Runs where docker reaches a manager. Returns the output. Throws Error if the script fails.
-std::string run_labels(RehearsalContext& context);
 
 /// Returns the steps of the runbook's section with this heading, or none if the runbook lacks the section.
 std::vector<planner::runbook::RunbookStep> steps_of(const RehearsalContext& context, std::string_view heading);

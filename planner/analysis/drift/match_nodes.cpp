@@ -22,12 +22,19 @@ bool is_in_pool(const model::Pool& pool, const live::DumpedNode& node) {
       return each.first == label.substr(0, equals) && each.second == label.substr(equals + 1);
     });
   }
-  const std::optional<docker::Subnet> network = docker::parse_cidr(match);
-  const std::optional<docker::Subnet> address = docker::parse_ipv4(node.address);
+  const std::optional<docker::Subnet> network = docker::parse_subnet(match);
+  const std::optional<docker::Subnet> address = docker::parse_subnet(node.address);
   return network && address && docker::inside(*network, *address);
 }
 
 }  // namespace
+
+std::vector<model::PoolIndex> scaling_pools_of(const model::Topology& planned, const live::DumpedNode& node) {
+  std::vector<model::PoolIndex> pools;
+  for (const model::PoolIndex pool : planned.pools.indices())
+    if (!node.manager && planned.pools[pool].scaling && is_in_pool(planned.pools[pool], node)) pools.push_back(pool);
+  return pools;
+}
 
 MatchedNodes match_nodes(const model::Topology& planned, const live::Dump& dump) {
   MatchedNodes matched;
@@ -52,11 +59,11 @@ MatchedNodes match_nodes(const model::Topology& planned, const live::Dump& dump)
     matched.running[found->second].node = node;
   }
   for (RunningNode& running : matched.running) {
-    const live::DumpedNode& node = dump.nodes[running.number];
-    if (running.pool || node.manager) continue;
-    for (const model::PoolIndex pool : planned.pools.indices())
-      if (!running.pool && planned.pools[pool].scaling && is_in_pool(planned.pools[pool], node)) running.pool = pool;
-    if (running.pool) ++matched.scaled[*running.pool];
+    if (running.pool) continue;
+    const std::vector<model::PoolIndex> pools = scaling_pools_of(planned, dump.nodes[running.number]);
+    if (pools.empty()) continue;
+    running.pool = pools.front();
+    ++matched.scaled[pools.front()];
   }
   return matched;
 }

@@ -24,6 +24,9 @@ struct MatchedNodes {
   IndexedVector<model::PoolIndex, int> scaled;  // by pool that scales: its nodes that run
 };
 
+/// Returns the pools that scale and whose `match` the node meets. A manager is in none.
+std::vector<model::PoolIndex> scaling_pools_of(const model::Topology& planned, const live::DumpedNode& node);
+
 /// By host name; of several with one name, the one that is up. Other nodes by the `match` of pools that scale.
 MatchedNodes match_nodes(const model::Topology& planned, const live::Dump& dump);
 

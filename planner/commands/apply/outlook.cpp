@@ -29,13 +29,7 @@ migration::NodeState after_change(migration::NodeState state, const NodeChange& 
        {model::Availability::active, model::Availability::pause, model::Availability::drain})
     if (model::name_of(each) == change.availability) state.availability = each;
   if (!change.role.empty()) state.attributes.role = change.role;
-  model::Labels& labels = state.attributes.labels;
-  std::erase_if(labels, [&](const auto& label) {
-    return std::ranges::count(change.remove, label.first) > 0 ||
-           std::ranges::count(change.add, label.first, &model::Labels::value_type::first) > 0;
-  });
-  labels.insert(labels.end(), change.add.begin(), change.add.end());
-  std::ranges::sort(labels);
+  state.attributes.labels = labels_after(std::move(state.attributes.labels), change);
   return state;
 }
 

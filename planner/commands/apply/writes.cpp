@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <sstream>
 
@@ -35,6 +36,16 @@ void set_policy(Spec& spec, const Policy& policy) {
 }
 
 }  // namespace
+
+model::Labels labels_after(model::Labels labels, const NodeChange& change) {
+  std::erase_if(labels, [&](const auto& label) {
+    return std::ranges::count(change.remove, label.first) > 0 ||
+           std::ranges::count(change.add, label.first, &model::Labels::value_type::first) > 0;
+  });
+  labels.insert(labels.end(), change.add.begin(), change.add.end());
+  std::ranges::sort(labels);
+  return labels;
+}
 
 std::optional<std::string> changed_node(const Present& present, const std::string& node_id, const NodeChange& change) {
   for (const Spec& node : deploy::parse_spec(present.answers.nodes)) {

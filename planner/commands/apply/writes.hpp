@@ -18,6 +18,9 @@ struct NodeChange {
   std::vector<std::string> remove = {};  // the keys of labels
 };
 
+/// Returns the labels of a node after the change, sorted.
+model::Labels labels_after(model::Labels labels, const NodeChange& change);
+
 /// Returns nullopt if the node has the change already.
 std::optional<std::string> changed_node(const Present& present, const std::string& node_id, const NodeChange& change);
 

@@ -128,34 +128,19 @@ void check_stack(const Check& check, StackChanges& stack) {
 }
 
 /// Returns "data:db" for "data:shop_db", or nothing if the name has no stack in front.
-std::string without_stack(const std::string& allow, const Changes& changes) {
+std::string without_stack(const std::string& allow, const std::set<std::string>& stacks) {
   const std::size_t name = allow.find(':') + 1;
   std::size_t longest = 0;
-  for (const StackChanges& stack : changes.stacks)
-    if (std::string_view(allow).substr(name).starts_with(stack.stack->name + "_"))
-      longest = std::max(longest, stack.stack->name.size() + 1);
+  for (const std::string& stack : stacks)
+    if (std::string_view(allow).substr(name).starts_with(stack + "_")) longest = std::max(longest, stack.size() + 1);
   return longest == 0 ? "" : allow.substr(0, name) + allow.substr(name + longest);
 }
 
-/// The user may leave out the name of the stack, but only one service may lose its data in that way.
-std::set<std::string> meant_allowances(const Check& check) {
-  std::map<std::string, std::set<std::string>> meanings;
-  for (const Problem& problem : check.changes.refusals)
-    for (const std::string& allow : problem.allow)
-      if (const std::string brief = without_stack(allow, check.changes); check.request.allowed.contains(brief))
-        meanings[brief].insert(allow);
-  std::set<std::string> meant = check.request.allowed;
-  for (auto& [brief, whole] : meanings)
-    if (whole.size() == 1 || brief.starts_with("down:"))
-      meant.merge(whole);
-    else
-      check.note(fmt::format("--allow {} fits {}. Write the name with its stack.", brief,
-                             text::enumerate({whole.begin(), whole.end()})));
-  return meant;
-}
-
 void drop_allowed(const Check& check) {
-  const std::set<std::string> meant = meant_allowances(check);
+  std::set<std::string> stacks;
+  for (const StackChanges& stack : check.changes.stacks) stacks.insert(stack.stack->name);
+  const std::set<std::string> meant =
+      meant_allowances(check.request.allowed, check.changes.refusals, stacks, check.changes.notes);
   std::set<std::string> seen, left_down, may_lose_data;
   std::erase_if(check.changes.refusals, [&](const Problem& problem) {
     const auto allow = std::ranges::find_if(problem.allow, [&](const auto& each) { return meant.contains(each); });
@@ -175,6 +160,23 @@ void drop_allowed(const Check& check) {
 }
 
 }  // namespace
+
+std::set<std::string> meant_allowances(const std::set<std::string>& allowed, const std::vector<Problem>& problems,
+                                       const std::set<std::string>& stacks, std::vector<std::string>& notes) {
+  std::map<std::string, std::set<std::string>> meanings;
+  for (const Problem& problem : problems)
+    for (const std::string& allow : problem.allow)
+      if (const std::string brief = without_stack(allow, stacks); allowed.contains(brief))
+        meanings[brief].insert(allow);
+  std::set<std::string> meant = allowed;
+  for (auto& [brief, whole] : meanings)
+    if (whole.size() == 1 || brief.starts_with("down:"))
+      meant.merge(whole);
+    else
+      notes.push_back(fmt::format("--allow {} fits {}. Write the name with its stack.", brief,
+                                  text::enumerate({whole.begin(), whole.end()})));
+  return meant;
+}
 
 std::string uncompared_words(const ObjectChange& secret) {
   return fmt::format("the content of the secret {} was not compared, because Swarm does not show it.",

@@ -20,6 +20,11 @@ std::optional<Problem> other_swarm(const Request& request, const Swarm& swarm);
 /// Returns the refusal if the spec names no Swarm. It applies only to a command that changes what runs.
 std::optional<Problem> unnamed_swarm(const Request& request, const Swarm& swarm);
 
+/// Returns the values of --allow, and the whole names of those that leave out one of the stacks. Only one service may
+/// lose its data in that way, so a name that fits several of the problems gets a note.
+std::set<std::string> meant_allowances(const std::set<std::string>& allowed, const std::vector<Problem>& problems,
+                                       const std::set<std::string>& stacks, std::vector<std::string>& notes);
+
 /// Returns the note for a secret that only a deploy can compare.
 std::string uncompared_words(const ObjectChange& secret);
 

@@ -124,7 +124,7 @@ struct RehearsalPlan {
   std::string file;  // the spec's path as the user wrote it
   RehearsedEngines engines;
   std::vector<Drill> drills;
-  std::string bootstrap, labels;               // the output of `swarmplan bootstrap` and `swarmplan labels`
+  std::string bootstrap;                       // the output of `swarmplan bootstrap`
   std::string hosts;                           // for bootstrap.sh --hosts: addresses that the spec lacks
   runbook::StepsByHeading runbook_steps;       // the part of RUNBOOK.md on lost managers
   std::string stack;                           // the output of `swarmplan stack`; empty if no service is rehearsed

@@ -22,7 +22,7 @@ Opened open_with_default_name(const NamedText& from, const std::string& name, co
 
 }  // namespace
 
-std::vector<text::Finding> refuse_steps(const Opened& opened, std::string_view file, bool start) {
+std::vector<text::Finding> refuse_steps(const Opened& opened, std::string_view file, bool start, EnvFiles env_files) {
   if (!opened.cluster) return opened.errors;
   if (!opened.compose.empty()) return opened.compose;
   const auto refusal = [&](std::string message, std::string help) {
@@ -33,12 +33,12 @@ std::vector<text::Finding> refuse_steps(const Opened& opened, std::string_view f
     return refusal("this layout is decentralized: it has no Swarm, so there are no managers or drains to put in order",
                    "change one service host at a time, while its load balancer sends the traffic to the others");
   for (const model::Service& service : opened.cluster->services)
-    if (service.other_keys.get("env_file") != nullptr)
+    if (env_files == EnvFiles::required && service.other_keys.get("env_file") != nullptr)
       return refusal(
           "an env_file of " + service.name + " cannot be read, and it may make that service a member of a cluster",
           "run this command where the file is");
   for (const model::StackSource& stack : opened.cluster->stacks)
-    if (stack.input && stack.input->lacks_env_file)
+    if (env_files == EnvFiles::required && stack.input && stack.input->lacks_env_file)
       return refusal("an env_file of the stack " + stack.name + " is not there, and it may change what the stack runs",
                      "run this command where the file is");
   if (opened.dump && live::lacks_leader(*opened.dump))

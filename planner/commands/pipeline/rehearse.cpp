@@ -86,7 +86,6 @@ void add_engines(PlannedRehearsal& planned, const report::Report& report, const 
   plan.hosts = hosts_file(plan.engines);
   plan.zones = drills::zones_of(plan.engines);
   plan.bootstrap = scripts::emit_bootstrap_script(report);
-  plan.labels = scripts::emit_labels_script(report);
   if (!question.distance) return;
   plan.distances = drills::distances_between(facts.cluster, plan.zones);
   if (!plan.distances)

@@ -63,7 +63,6 @@ void add_swarm(const report::Report& report, drills::NetworkPlan& plan) {
   plan.swarm.name = layout.name;
   plan.swarm.engines = drills::engines_of(layout);
   plan.swarm.bootstrap = scripts::emit_bootstrap_script(report);
-  plan.swarm.labels = scripts::emit_labels_script(report);
   plan.swarm.images = {"rehearsal"};
   plan.notes.emplace_back(
       "One service of the Swarm replaces yours: its task on each load balancer names the region. Their ports are in "

@@ -49,9 +49,13 @@ changes::PlannedMaintenance plan_maintenance(const Opened& opened, const migrati
 /// Returns an error if the layouts give one name to different machines, or two names to one machine.
 std::vector<text::Finding> refuse_other_machines(const migration::Side& from, const migration::Side& to);
 
+/// An env file of the stacks may make a service a member of a quorum, but the labels of the nodes can do without it.
+enum class EnvFiles : bool { required, optional };
+
 /// Returns the errors that rule out any steps for a layout, such as a lost quorum, or an empty list. `opened` is the
 /// result of parsing the layout `file`: a model of the Swarm, or errors. `start` is true if the layout is the current
 /// Swarm, and false if it is the target.
-std::vector<text::Finding> refuse_steps(const Opened& opened, std::string_view file, bool start);
+std::vector<text::Finding> refuse_steps(const Opened& opened, std::string_view file, bool start,
+                                        EnvFiles env_files = EnvFiles::required);
 
 }  // namespace planner::pipeline

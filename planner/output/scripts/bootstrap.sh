@@ -1,6 +1,6 @@
 ## This template becomes bootstrap.sh, which makes machines into a Swarm. bootstrap_script.cpp adds the data.
 # shellcheck shell=bash
-# shellcheck disable=SC2154  # the data and label_nodes.sh set some variables
+# shellcheck disable=SC2034,SC2154  # the data and new_nodes.sh set and read some variables
 ## [head]
 #
 # Runs on the operator's machine, not on a node. Needs bash 4.4 or later; `bootstrap.sh --help` explains the options.
@@ -33,8 +33,8 @@ usage() {
 usage: bootstrap.sh [--dry-run] [--hosts FILE]
 
 Creates a Swarm from the machines of the plan. It runs docker swarm init on the first manager, and joins the other
-managers one at a time, then the load balancers and workers. Nodes join drained. It then labels each node and sets
-its availability as in the spec.
+managers one at a time, then the load balancers and workers. Nodes join drained. It then gives each new node its
+labels and its availability. It does not change the other nodes: labels.sh and `swarmplan migrate --apply` do.
 
   --dry-run      check the machines and print the steps, without changing anything
   --hosts FILE   addresses that replace those of the spec, see below. ADDRESS is an IP address that all other machines
@@ -63,7 +63,7 @@ host_of() { printf '%s' "${way_of[$1]}"; }
 # Docker on the machine NAME; on a manager of the Swarm.
 docker_on() { on "$(host_of "$1")" docker "${@:2}"; }
 swarm() { docker_on "$control" "$@"; }
-## [main] follows label_nodes.sh.
+## [main] follows new_nodes.sh.
 
 # Filled by `machines_of_plan`, in the order in which the machines join.
 machines=()
@@ -286,7 +286,7 @@ check_machines() {
   fi
   if [[ $control ]]; then
     read_swarm || die "docker node ls failed on $control: the Swarm has no leader; bring its managers back first"
-    is_planned_swarm '' || exit 1
+    is_planned_swarm || exit 1
     compare_network
   fi
   for name in "${machines[@]}"; do judge "$name"; done
@@ -404,38 +404,6 @@ join() {
   [[ ${role[$1]} != manager ]] || wait_until 120 "$1 to be a reachable manager" is_reachable "$1" || exit 1
 }
 
-# keeps_availability NAME ID: says why, if the script leaves a member of the Swarm as the operator has set it.
-keeps_availability() {
-  local service tasks command="docker node update --availability ${wanted[$1]} $1"
-  [[ ${state[$1]} == active ]] || return 1
-  if [[ ${wanted[$1]} == active ]]; then
-    tasks=$(swarm node ps --quiet "$2") || die "docker node ps failed on $control"
-    [[ $tasks ]] || return 1
-    step "$1 has run tasks before, so its availability stays ${availability[$2]}. To change it: $command"
-    return 0
-  fi
-  [[ ${wanted[$1]} == drain ]] || return 1
-  read_local_data || die "the services could not be read on $control, so it is unknown whether $1 has local data"
-  for service in "${!runs_on[@]}"; do
-    has_line "${runs_on[$service]}" "$2" || continue
-    step "$1 is not drained, because $service has its data there. After you have moved the data: $command"
-    return 0
-  done
-  return 1
-}
-
-# Nodes become active only after they are labelled: otherwise Swarm would place tasks without knowing their zones.
-set_availability() {
-  local id=${ready_id[$1]-}
-  if [[ $id && ${availability[$id]} == "${wanted[$1]}" ]]; then
-    step "$1: availability is ${wanted[$1]} already"
-    return
-  fi
-  if [[ $id ]] && keeps_availability "$1" "$id"; then return; fi
-  step "$1: ${would}set availability to ${wanted[$1]}"
-  [[ $dry_run ]] || update "$id" --availability "${wanted[$1]}" || exit 1
-}
-
 # Autoscaled nodes have no name in the plan: they join by themselves.
 explain_pools() {
   local index
@@ -448,15 +416,9 @@ explain_pools() {
   done
 }
 
-label_step() {
-  if [[ $dry_run ]] && { [[ -z $control ]] || ! all_ready; }; then
-    step "would label ${#machines[@]} nodes, when all of them are Ready members"
-    return
-  fi
-  step "${would}label ${#machines[@]} nodes"
-  [[ $dry_run ]] || wait_until 120 'every machine to be one Ready node' all_ready || true
-  label_all || exit 1
-  read_swarm || die "docker node ls failed on $control"
+wait_for_nodes() {
+  step "${would}wait until ${#machines[@]} nodes are Ready"
+  [[ $dry_run ]] || wait_until 120 'every machine to be one Ready node: see docker node ls' all_ready || exit 1
 }
 
 stopped() {
@@ -478,13 +440,10 @@ bootstrap() {
     if [[ -z $control && $at == 1 ]]; then init "$name"; else join "$name"; fi
     [[ $name != "${machines[0]}" ]] || make_ingress
   done
-  label_step
-  for name in "${machines[@]}"; do set_availability "$name"; done
+  wait_for_nodes
+  set_up_new_nodes
   explain_pools
-  if [[ $control ]]; then
-    ask_for_swarm_id
-    suggest_swarm_id
-  fi
+  [[ -z $control ]] || suggest_swarm_id
   if [[ $dry_run ]]; then say 'nothing was changed'; else say "done: ${#machines[@]} machines are one Swarm"; fi
   [[ $dry_run || " ${init_options[*]-} " != *' --autolock '* ]] ||
     say 'run `docker swarm unlock-key` on a manager and save the key: managers need it after each restart'

@@ -6,7 +6,11 @@
 #include <cmath>
 
 #include "embedded/bootstrap.sh.hpp"
+#include "embedded/in_network.sh.hpp"
 #include "embedded/join.sh.hpp"
+#include "embedded/new_nodes.sh.hpp"
+#include "embedded/swarm_id.sh.hpp"
+#include "embedded/swarm_nodes.sh.hpp"
 #include "planner/base/docker/address.hpp"
 #include "planner/base/docker/address_pools.hpp"
 #include "planner/base/docker/swarm_defaults.hpp"
@@ -142,7 +146,9 @@ Shell emit_bootstrap_script(const report::Report& report) {
   append_plan(script, cluster);
   script += Shell("plain_overlay={}\n", needs_private_addresses(report.facts) ? "yes" : Shell());
   return std::move(script) + kEndOfPlan + embedded::bootstrap_sh::usage + remote_functions("bootstrap.sh") +
-         embedded::join_sh::functions + embedded::bootstrap_sh::docker + label_functions() + embedded::bootstrap_sh::main;
+         embedded::join_sh::functions + embedded::bootstrap_sh::docker + embedded::swarm_id_sh::functions +
+         embedded::swarm_nodes_sh::functions + embedded::in_network_sh::functions + embedded::new_nodes_sh::functions +
+         embedded::bootstrap_sh::main;
 }
 
 }  // namespace planner::scripts

@@ -2,7 +2,8 @@
 
 #include <vector>
 
-#include "embedded/deploy.sh.hpp"
+#include "embedded/call_program.sh.hpp"
+#include "planner/output/deployment/open_stack.hpp"
 #include "planner/output/deployment/service_files.hpp"
 
 namespace planner::scripts {
@@ -20,18 +21,32 @@ Shell spec_arguments(const rules::Facts& facts, std::span<const std::string> env
   return words;
 }
 
-Shell emit_deploy_script(const report::Report& report, std::span<const model::GivenEnvFile> env_files) {
+std::vector<std::string> env_files_of_options(const model::Cluster& cluster) {
   std::vector<std::string> paths;
+  for (const model::EnvSource& file : deployment::input_of(cluster).env_files)
+    if (file.is_option) paths.push_back(file.path);
+  return paths;
+}
+
+Shell program_call(const rules::Facts& facts, const ProgramCall& call) {
+  Shell script = "#!/bin/sh\n# " + shell_comment(call.purpose + " of the Swarm " + facts.cluster.name) + ".\n#\n";
+  script += Shell("# It calls `swarmplan {}` with the spec of this plan, and passes on all arguments.\n", call.command);
+  script += embedded::call_program_sh::head;
+  script += Shell("self={}.sh\n", call.command);
+  if (deployment::spec_name(facts) == "SPEC") return script + embedded::call_program_sh::without_spec;
+  script += embedded::call_program_sh::start;
+  script += Shell("spec={} way={}\n", facts.file, facts.spec_from_plan);
+  script += embedded::call_program_sh::folder;
+  return script +
+         Shell("exec swarmplan {} {}{} \"$@\"\n", call.command, spec_arguments(facts, call.env_files), call.options);
+}
+
+Shell emit_deploy_script(const report::Report& report, std::span<const model::GivenEnvFile> env_files) {
+  ProgramCall call{"deploy", "Deploys the stacks"};
   for (const model::GivenEnvFile& file : env_files)
-    if (!file.from_spec.empty()) paths.push_back(file.from_spec);
-  Shell script = "#!/bin/sh\n# Deploys the stacks of the Swarm " + shell_comment(report.facts.cluster.name) + ".\n";
-  script += embedded::deploy_sh::head;
-  if (deployment::spec_name(report.facts) == "SPEC") return script + embedded::deploy_sh::without_spec;
-  script += embedded::deploy_sh::start;
-  script += Shell("spec={} way={}\n", report.facts.file, report.facts.spec_from_plan);
-  script += embedded::deploy_sh::folder;
-  const Shell login = deployment::login_option(report.facts.stack).empty() ? Shell() : Shell(" --with-registry-auth");
-  return script + "exec swarmplan deploy " + spec_arguments(report.facts, paths) + login + " \"$@\"\n";
+    if (!file.from_spec.empty()) call.env_files.push_back(file.from_spec);
+  if (!deployment::login_option(report.facts.stack).empty()) call.options = " --with-registry-auth";
+  return program_call(report.facts, call);
 }
 
 }  // namespace planner::scripts

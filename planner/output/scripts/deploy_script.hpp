@@ -4,6 +4,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "planner/base/model/input_files.hpp"
 #include "planner/output/deployment/deploy_record.hpp"
@@ -13,6 +14,18 @@
 namespace planner::scripts {
 
 inline constexpr std::string_view kDeployScript = "deploy.sh";
+
+/// A script that only calls a command of swarmplan with the spec of its plan.
+struct ProgramCall {
+  std::string command, purpose;
+  std::vector<std::string> env_files = {};  // as `spec_arguments` takes them
+  Shell options = {};                       // Each begins with a space.
+};
+
+Shell program_call(const rules::Facts& facts, const ProgramCall& call);
+
+/// Returns the paths of the files of --env-file that the stack has read.
+std::vector<std::string> env_files_of_options(const model::Cluster& cluster);
 
 /// `env_files` are those of --env-file.
 Shell emit_deploy_script(const report::Report& report, std::span<const model::GivenEnvFile> env_files);

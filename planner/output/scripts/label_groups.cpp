@@ -2,12 +2,9 @@
 
 #include <unordered_map>
 
-#include "embedded/guard_pins.sh.hpp"
-#include "embedded/label_nodes.sh.hpp"
 #include "planner/base/model/node_labels.hpp"
+#include "planner/input/stackfile/pin_labels.hpp"
 #include "planner/output/languages/languages.hpp"
-#include "planner/output/scripts/connection.hpp"
-#include "planner/output/scripts/data_guard.hpp"
 #include "planner/output/scripts/machine_lines.hpp"
 
 namespace planner::scripts {
@@ -42,10 +39,15 @@ void append_pools(Shell& script, const model::Topology& topology, const LabelGro
   for (const model::PoolIndex index : group.pools) {
     const model::Pool& pool = topology.pools[index];
     if (!pool.scaling) continue;
-    script +=
-        Shell("  pool {} {} {}\n", fmt::format("{} {}s", topology.places[pool.place].id, model::name_of(pool.role)),
-              pool.scaling->min, pool.match);
+    script += Shell("  pool {} {}\n", fmt::format("{} {}s", topology.places[pool.place].id, model::name_of(pool.role)),
+                    pool.match);
   }
+}
+
+/// The stacks may be outside the spec, so any custom label may be a pin.
+void append_custom_labels(Shell& script, const model::Cluster& cluster) {
+  for (const auto& label : stackfile::find_custom_labels(cluster.topology, stackfile::data_services_of(cluster)))
+    script += Shell("  {} {}\n", label.replicas == 1 ? "only_first" : "only_as_planned", label.text());
 }
 
 }  // namespace
@@ -65,23 +67,16 @@ std::vector<LabelGroup> group_by_labels(const model::Topology& topology) {
   return groups;
 }
 
-Shell label_functions() {
-  Shell functions = swarm_id_functions() + data_guard_functions();
-  functions += embedded::guard_pins_sh::functions;
-  functions += embedded::label_nodes_sh::functions;
-  return functions;
-}
-
 void append_label_plan(Shell& script, const model::Cluster& cluster) {
   const model::Topology& topology = cluster.topology;
   script += Shell("\nswarm_id={}\n", cluster.swarm_id);
   script += "\n# The plan: each set of labels, followed by the nodes and pools that have it.\nplan() {\n";
-  script += data_guard_plan(cluster);
   for (const LabelGroup& group : group_by_labels(topology)) {
     append_labels(script, group.labels);
     append_names(script, topology, group);
     append_pools(script, topology, group);
   }
+  append_custom_labels(script, cluster);
   script += "}\n";
 }
 

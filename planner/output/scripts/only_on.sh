@@ -1,4 +1,4 @@
-## labels.sh and the plain commands test with this function that a pin has not stayed on another node. It is POSIX sh.
+## The plain commands of `swarmplan labels` test with this function that a pin has not stayed on another node. It is POSIX sh.
 # shellcheck shell=sh
 ## [functions]
 

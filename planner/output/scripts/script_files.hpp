@@ -12,7 +12,7 @@
 
 namespace planner::scripts {
 
-/// Returns labels.sh, which sets the planned node labels in a running Swarm.
+/// Returns labels.sh, which calls `swarmplan labels --apply`.
 Shell emit_labels_script(const report::Report& report);
 /// Returns a `docker node update` command for each node, which any POSIX shell can run.
 Shell emit_labels_commands(const report::Report& report);

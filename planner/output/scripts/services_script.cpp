@@ -49,11 +49,8 @@ Shell emit_services_script(const report::Report& report) {
   for (const auto& [source, copy] : cluster.compose_source.copied)
     script += Shell("  copy_to {} {}\n", text::path_from(report.facts.spec_from_plan + "/", source), copy);
   script += "}\n";
-  std::vector<std::string> env_files;
-  for (const model::EnvSource& file : deployment::input_of(cluster).env_files)
-    if (file.is_option) env_files.push_back(file.path);
   script += Shell("spec_folder={}\n", report.facts.spec_from_plan);
-  script += "spec_arguments=(" + spec_arguments(report.facts, env_files) + ")\n";
+  script += "spec_arguments=(" + spec_arguments(report.facts, env_files_of_options(cluster)) + ")\n";
   return std::move(script) + kEndOfPlan + embedded::services_sh::usage + remote_functions("services.sh") +
          embedded::services_sh::main;
 }

@@ -1,6 +1,6 @@
-## The scripts that change a running Swarm compare it with `swarm_id` of the spec. They define `swarm` and `complain`.
+## bootstrap.sh compares a running Swarm with `swarm_id` of the spec. It defines `swarm` and `complain`.
 # shellcheck shell=bash
-# shellcheck disable=SC2034,SC2154  # the plan sets swarm_id, and not every script names the manager
+# shellcheck disable=SC2154  # the plan sets swarm_id
 ## [functions]
 
 # Sets `reached_manager` to the host name of the manager that answers, and `reached_id` to the ID of its Swarm.
@@ -13,27 +13,23 @@ ask_for_swarm_id() {
   reached_manager=${reached_manager//[^[:print:]]/?}
 }
 
-# has_planned_id [WAY-OUT]: fails with a message if the spec names another Swarm. It follows `ask_for_swarm_id`.
-has_planned_id() {
-  if [[ -z $swarm_id || $reached_id == "$swarm_id" ]]; then return 0; fi
+# Fails with a message if the spec names another Swarm.
+is_planned_swarm() {
+  [[ $swarm_id ]] || return 0
+  ask_for_swarm_id
+  [[ $reached_id != "$swarm_id" ]] || return 0
   if [[ $reached_id ]]; then
     complain "nothing was changed: $reached_manager is a manager of the Swarm $reached_id," \
       "but the spec has swarm_id = \"$swarm_id\"."
   else
     complain "nothing was changed: docker info shows no Swarm ID to compare with swarm_id = \"$swarm_id\" in the spec."
   fi
-  complain "Connect to the right Swarm, or correct swarm_id${1:+, or add $1}."
+  complain 'Connect to the right Swarm, or correct swarm_id.'
   return 1
 }
 
-# is_planned_swarm WAY-OUT: it is empty if no option skips the check.
-is_planned_swarm() {
-  [[ $swarm_id ]] || return 0
-  ask_for_swarm_id
-  has_planned_id "$@"
-}
-
 suggest_swarm_id() {
+  ask_for_swarm_id
   if [[ $reached_id && $reached_id != "$swarm_id" ]]; then
     say "To keep the scripts from changing another Swarm, write swarm_id = \"$reached_id\" under [cluster]."
   fi

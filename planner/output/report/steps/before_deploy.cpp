@@ -151,7 +151,7 @@ class DeploySteps {
     if (!cluster_.has_given_stacks() && record_.labels.empty()) add("Write the plan:", {plan});
     if (record_.labels.empty()) return;
     if (cluster_.has_given_stacks())
-      add("Label the nodes. On a manager, run:", {fmt::format("swarmplan labels {} | bash", spec)});
+      add("Label the nodes:", {fmt::format("swarmplan labels {} --apply", spec)});
     else
       add("Write the plan. If the Swarm already runs, label its nodes:", {plan, "plan/labels.sh"});
   }

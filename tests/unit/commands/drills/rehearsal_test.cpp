@@ -106,8 +106,8 @@ TEST_CASE("the scripts are those of the booted layout") {
   REQUIRE(planned.errors.empty());
   CHECK(contains(planned.plan.bootstrap, "a-b-worker-2"));
   CHECK_FALSE(contains(planned.plan.bootstrap, "a-b-worker-3"));
-  CHECK(contains(planned.plan.labels, "a-b-worker-2"));
-  CHECK_FALSE(contains(planned.plan.labels, "a-b-worker-3"));
+  CHECK(contains(planned.plan.bootstrap, "a-b-worker-2"));
+  CHECK_FALSE(contains(planned.plan.bootstrap, "a-b-worker-3"));
   CHECK(contains(planned.plan.hosts, "a-b-manager-1 198.18."));
   REQUIRE_FALSE(planned.smaller.empty());
   CHECK(planned.smaller.front().at_most == std::vector<std::pair<model::Role, int>>{{model::Role::worker, 4}});
@@ -195,7 +195,7 @@ TEST_CASE("a rehearsal deploys the labels and the spread that a plan has") {
       "[r]\na = { managers = 1, workers = 1 }\nb = { managers = 1, workers = 1 }\nc = { managers = 1, workers = 1 }\n"
       "[services.web]\nimage = 'web:1'\nreplicas = 4\nwhere = 'node.labels.zone != r.c'\n";
   const drills::RehearsalPlan plan = pipeline::plan_rehearsal(spec, "cluster.toml", {}).plan;
-  CHECK(contains(plan.labels, "zone-of-web"));
+  CHECK(contains(plan.bootstrap, "zone-of-web"));
   CHECK(contains(plan.stack, "node.labels.zone-of-web"));
 }
 

@@ -1,0 +1,26 @@
+// Finds the nodes of a running Swarm that `labels --apply` labels, and how their labels differ from the spec.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "planner/commands/apply/evaluation.hpp"
+#include "planner/commands/apply/writes.hpp"
+
+namespace planner::apply {
+
+/// Changes of labels, by the ID of their node.
+using LabelChanges = std::map<std::string, NodeChange>;
+
+struct LabelTargets {
+  int count = 0;  // The spec knows so many Ready nodes.
+  LabelChanges changes = {};
+  /// Each says that a node of the spec does not match exactly one Ready node, or that a node matches several pools.
+  std::vector<Problem> problems = {};
+  std::vector<std::string> notes = {};
+};
+
+LabelTargets find_label_targets(const live::Dump& nodes, const migration::Side& spec);
+
+}  // namespace planner::apply
