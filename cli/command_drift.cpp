@@ -15,14 +15,14 @@ ExitCode command(const DriftArguments& arguments, Streams& streams) {
   planner::text::Sources read;
   const planner::pipeline::DriftAnswer answer = planner::pipeline::find_drift(
       {spec, text}, {swarm.name, swarm.text}, arguments.format, input_files(read, {}, {}, bounds_of(arguments.root)),
-      streams.columns_out.value_or(planner::text::kPageWidth));
+      streams.columns_out.value_or(planner::text::kPageWidth), arguments.swarm.context);
   read[spec] = text;
   read[swarm.name] = swarm.text;
   if (!answer.findings.empty()) return report_invalid(answer.findings, read, streams);
   if (arguments.format == "json")
     print(streams, answer.content);
   else
-    print(streams, answer.content, arguments.format == "sh" ? Look::source : Look::report);
+    print(streams, answer.content, Look::report);
   return exit_code_of_check(!answer.differs);
 }
 

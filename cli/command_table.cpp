@@ -504,9 +504,7 @@ void add_drift(Options& options, Arguments& arguments) {
   DriftArguments& drift = std::get<DriftArguments>(arguments);
   add_spec(options, drift.spec);
   add_dump(options, drift.dump, drift.swarm);
-  options.push_back(choice("--format", drift.format,
-                           "Output format; sh prints a script that fixes the Swarm and supports --dry-run",
-                           {"text", "json", "sh"}));
+  options.push_back(choice("--format", drift.format, kFormat, {"text", "json"}));
   add_root(options, drift.root);
 }
 
@@ -750,8 +748,7 @@ constexpr Example kDeploy[] = {{"deploy", "deploy all stacks of cluster.toml, an
                                {"deploy production.toml shop_web", "deploy one service of another spec", 0},
                                {"deploy -c stack.yml shop", "in place of docker stack deploy", 0}};
 constexpr Example kDrift[] = {{"drift cluster.toml swarm.json", "how the Swarm differs from its spec", 0},
-                              {"drift cluster.toml --live", "exit with 1 if it does, in CI or cron", 0},
-                              {"drift cluster.toml --live --format sh >fix.sh", "a script that fixes it", 0}};
+                              {"drift cluster.toml --live", "exit with 1 if it does, in CI or cron", 0}};
 constexpr Example kMigrate[] = {{"migrate old.toml new.toml", "the steps, and what the Swarm tolerates after each", 0},
                                 {"migrate cluster.toml --apply", "take them, starting from the running Swarm", 0}};
 constexpr Example kSuggest[] = {{"suggest centralized.toml", "where the managers should be", 0},

@@ -73,6 +73,24 @@ std::optional<Parsed> check_dns_action(std::vector<std::string> arguments) {
   return wrong(fmt::format("dns needs the word resolve; did you mean swarmplan {}?", fmt::join(arguments, " ")), "dns");
 }
 
+std::optional<Parsed> check_script_format(const std::vector<std::string>& arguments) {
+  const auto is_script = [](const std::string& option, const std::string& value) {
+    return option == "--format" && value == "sh";
+  };
+  if (std::ranges::adjacent_find(arguments, is_script) == arguments.end() &&
+      std::ranges::count(arguments, "--format=sh") == 0)
+    return std::nullopt;
+  const std::size_t at = command_at(arguments);
+  const std::string command = at == arguments.size() ? "" : arguments[at];
+  if (command == "migrate" || command == "maintain")
+    return wrong(fmt::format("{0} prints no script; to take the steps, use swarmplan {0} --apply", command), command);
+  if (command != "drift") return std::nullopt;
+  return wrong(
+      "drift prints no script; it names the command that removes each difference: swarmplan migrate --apply, "
+      "swarmplan labels --apply or swarmplan deploy",
+      command);
+}
+
 std::string unknown_option(const std::string& name, const std::vector<std::string_view>& known) {
   return "there is no option " + name + did_you_mean(option_meant(name, known));
 }

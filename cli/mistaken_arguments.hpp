@@ -21,6 +21,9 @@ std::optional<Parsed> check_command(const std::vector<std::string>& arguments);
 /// Refuses "dns cluster.toml --from FR", which lacks the word resolve.
 std::optional<Parsed> check_dns_action(std::vector<std::string> arguments);
 
+/// Refuses "--format sh" for a command that prints no script, and names what changes the Swarm.
+std::optional<Parsed> check_script_format(const std::vector<std::string>& arguments);
+
 /// Returns the message for an option that is not among the `known` ones.
 std::string unknown_option(const std::string& name, const std::vector<std::string_view>& known);
 

@@ -30,7 +30,7 @@ module(planner/input/systems USES stackfile HOTTEST nested_settings program_sett
 module(planner/analysis/quorum USES model HOT counting overlap)
 module(planner/analysis/roles USES text HOT role_order)
 module(planner/analysis/left_data USES stackfile)
-module(planner/analysis/drift USES live left_data quorum roles)
+module(planner/analysis/drift USES live stackfile quorum)
 module(planner/analysis/links USES docker graph quorum HOT cut_diagram cut_model cut_table frontier majority_tree partition_cuts sides single_cuts small_cuts)
 module(planner/analysis/chance USES links HOT failure_tree state_table)
 module(planner/analysis/placement USES docker HOT filters map_order state swarm_excerpt HOTTEST scheduler spread_tree)
@@ -43,7 +43,7 @@ module(planner/analysis/edges USES failure HOT outage way_home)
 module(planner/analysis/geodns USES edges)
 module(planner/analysis/residency USES capacity)
 module(planner/analysis/advice USES availability distribution geodns residency systems)
-module(planner/analysis/migration USES drift failure)
+module(planner/analysis/migration USES drift failure left_data roles)
 module(planner/analysis/outage USES failure live systems)
 
 # Facts become findings.

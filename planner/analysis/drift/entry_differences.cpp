@@ -1,6 +1,4 @@
-// The settings of a service that are lists of named entries. A mount is replaced by one with the same target; secrets,
-// configs and variables are removed before others are added; a published port is removed by its target, protocol and
-// mode. Source: github.com/docker/cli cli/command/service/update.go.
+// Compares those settings of a service that are lists whose entries have names.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -11,7 +9,6 @@
 #include <tuple>
 
 #include "planner/analysis/drift/setting_comparison.hpp"
-#include "planner/base/docker/csv_options.hpp"
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/passwords.hpp"
 #include "planner/base/docker/variables.hpp"
@@ -19,8 +16,6 @@
 
 namespace planner::drift {
 namespace {
-
-using Pairs = std::vector<std::pair<std::string, std::string>>;
 
 using Port = std::tuple<int, std::string, std::string, int>;  // target, protocol, mode, published or 0
 
@@ -36,14 +31,6 @@ std::string port_texts(const std::set<Port>& ports) {
   return texts.empty() ? "none" : fmt::format("{}", fmt::join(texts, ", "));
 }
 
-std::string port_option(const Port& port, bool with_published) {
-  const auto& [target, protocol, mode, published] = port;
-  return docker::csv_options(Pairs{{published == 0 || !with_published ? "" : "published", std::to_string(published)},
-                                   {"target", std::to_string(target)},
-                                   {protocol == "tcp" ? "" : "protocol", protocol},
-                                   {mode == "ingress" ? "" : "mode", mode}});
-}
-
 std::string mount_text(const model::Mount& mount) {
   const bool has_source = !mount.source->empty() && !mount.source.has_variable();
   return fmt::format("{}{}{}", *mount.type, has_source ? " " + *mount.source : "",
@@ -56,7 +43,7 @@ std::string grant_text(const model::FileGrant& grant) {
 }
 
 void compare_values(Comparison& in, const std::string& what, const std::vector<model::Pair>& pairs,
-                    const std::vector<model::Pair>& live, const std::string& option) {
+                    const std::vector<model::Pair>& live) {
   std::map<std::string, std::optional<std::string>> planned;  // nullopt: set at the deploy
   bool complete = in.from_compose;
   for (const auto& [name, value] : pairs)
@@ -71,18 +58,15 @@ void compare_values(Comparison& in, const std::string& what, const std::vector<m
     const std::optional<std::string> now = absent || !running->value ? std::nullopt : std::optional(*running->value);
     if (!absent && value && !now) in.found.values_missing = true;
     if (!absent && (!value || !now || in.matches(*value, *now))) continue;
-    in.add(
-        what + " " + key, value ? docker::masked_value(key, *value) : "set at the deploy",
-        now ? std::optional(docker::masked_value(key, *now)) : std::nullopt,
-        value && !docker::holds_password(key, *value) ? by_update({option + "-add", key + "=" + *value}) : by_deploy());
+    in.add(what + " " + key, value ? docker::masked_value(key, *value) : "set at the deploy",
+           now ? std::optional(docker::masked_value(key, *now)) : std::nullopt);
   }
   for (const auto& [key, value] : live) {
     if (planned.contains(*key)) continue;
     if (!complete)
       in.leave_out(what == "environment" ? "environment" : "labels");
     else
-      in.add(what + " " + *key, std::nullopt, value ? docker::masked_value(*key, *value) : "set",
-             by_update({option + "-rm", *key}));
+      in.add(what + " " + *key, std::nullopt, value ? docker::masked_value(*key, *value) : "set");
   }
 }
 
@@ -93,36 +77,7 @@ std::vector<model::Pair> as_labels(std::vector<model::Pair> pairs) {
   return pairs;
 }
 
-/// The options of `docker service update --mount-add` besides type, source, target and readonly. Returns nullopt if
-/// they cannot say all of the mount: that command gives a volume no other driver or labels.
-std::optional<Pairs> mount_options(const stackfile::Stack& stack, const model::Service& service,
-                                   const model::Mount& written) {
-  constexpr std::tuple<std::string_view, std::string_view, const char*> known[] = {
-      {"bind", "propagation", "bind-propagation"},
-      {"volume", "nocopy", "volume-nocopy"},
-      {"tmpfs", "size", "tmpfs-size"}};
-  Pairs options;
-  for (const yaml::YamlField& part : written.other_keys)
-    for (const yaml::YamlField& setting : part.value.entries) {
-      const auto* found = std::ranges::find_if(
-          known, [&](const auto& each) { return std::get<0>(each) == part.key && std::get<1>(each) == setting.key; });
-      if (found == std::end(known) || docker::holds_variable(setting.value.text)) return std::nullopt;
-      options.emplace_back(std::get<2>(*found), docker::docker_text(setting.value));
-    }
-  if (written.type != "volume" || written.source->empty()) return options;
-  const std::vector<yaml::YamlField>& volumes = stack.definitions.volumes;
-  if (const auto defined = std::ranges::find(volumes, *written.source, &yaml::YamlField::key);
-      defined != volumes.end()) {
-    if (stackfile::read_object(*defined).external) return options;
-    for (const char* setting : {"driver", "driver_opts", "labels"})
-      if (defined->value.find(setting) != nullptr) return std::nullopt;
-  }
-  options.emplace_back("volume-label",
-                       "com.docker.stack.namespace=" + (stack.name.empty() ? service.stack : stack.name));
-  return options;
-}
-
-void compare_mount(Comparison& in, const model::Mount& written, const model::Mount& mount) {
+void compare_mount(Comparison& in, const model::Mount& mount) {
   const std::optional<std::string> source = in.known(mount.source);
   const bool source_known = source && !source->starts_with('.') && !source->starts_with('~');
   const std::vector<model::Mount>& running = in.service.volumes;
@@ -131,20 +86,13 @@ void compare_mount(Comparison& in, const model::Mount& written, const model::Mou
   if (live != running.end() && live->type == *mount.type && live->read_only == *mount.read_only &&
       (!source_known || live->source == *source))
     return;
-  Pairs parts{{"type", *mount.type},
-              {mount.source->empty() ? "" : "source", *mount.source},
-              {"target", *mount.target},
-              {*mount.read_only ? "readonly" : "", ""}};
-  const std::optional<Pairs> options = mount_options(in.stack, in.planned, written);
-  if (options) parts.insert(parts.end(), options->begin(), options->end());
   in.add("mount " + *mount.target, mount_text(mount),
-         live == running.end() ? std::nullopt : std::optional(mount_text(*live)),
-         options && source_known ? by_update({"--mount-add", docker::csv_options(parts)}) : by_deploy());
+         live == running.end() ? std::nullopt : std::optional(mount_text(*live)));
 }
 
-/// A service may use one object under several targets, and its name removes them all.
+/// A service may use one object under several targets.
 void compare_grants(Comparison& in, const std::string& what, std::vector<model::FileGrant> planned, bool complete,
-                    const std::vector<model::FileGrant>& live, const std::vector<live::DumpedObject>& objects) {
+                    const std::vector<model::FileGrant>& live) {
   if (!in.from_compose && planned.empty() && !live.empty()) in.leave_out(what == "secret" ? "secrets" : "configs");
   const auto has_variable = [&](const model::FileGrant& grant) {
     return grant.mode.has_variable() || !in.known(grant.source) || !in.known(grant.target) || !in.known(grant.uid) ||
@@ -163,27 +111,13 @@ void compare_grants(Comparison& in, const std::string& what, std::vector<model::
   };
   for (const auto& [name, each] : uses) {
     if (each[0] == each[1] || (each[0].empty() && !complete)) continue;
-    Texts options;
-    if (!each[1].empty()) options.insert(options.end(), {"--" + what + "-rm", name});
-    for (const model::FileGrant& grant : planned)
-      if (grant.source == name)
-        options.insert(
-            options.end(),
-            {"--" + what + "-add",
-             docker::csv_options(Pairs{{"source", name},
-                                       {"target", *grant.target},
-                                       {"uid", *grant.uid},
-                                       {"gid", *grant.gid},
-                                       {"mode", fmt::format("0{:o}", static_cast<unsigned>(*grant.mode))}})});
-    const bool exists = each[0].empty() || std::ranges::find(objects, name, &live::DumpedObject::name) != objects.end();
-    in.add(what + " " + name, words(each[0]), words(each[1]),
-           exists && name.find(docker::kMask) == std::string::npos ? by_update(std::move(options)) : by_deploy());
+    in.add(what + " " + name, words(each[0]), words(each[1]));
   }
 }
 
 }  // namespace
 
-void compare_environment(Comparison& in) { compare_values(in, "environment", in.planned.env, in.service.env, "--env"); }
+void compare_environment(Comparison& in) { compare_values(in, "environment", in.planned.env, in.service.env); }
 
 void compare_labels(Comparison& in) {
   // Our own labels change nothing that runs, and import declares them for services that lack them.
@@ -193,16 +127,15 @@ void compare_labels(Comparison& in) {
             label.name == model::kOptionalLabel || label.name == model::kOnceLabel) &&
            in.service.label(*label.name).empty();
   });
-  compare_values(in, "label", planned, in.service.labels, "--label");
+  compare_values(in, "label", planned, in.service.labels);
   compare_values(in, "container label", as_labels(stackfile::read_pairs(in.planned.other_keys.get("labels"))),
-                 stackfile::read_pairs(in.service.other_keys.get("labels")), "--container-label");
+                 stackfile::read_pairs(in.service.other_keys.get("labels")));
 }
 
 void compare_secrets_and_configs(Comparison& in) {
-  compare_grants(in, "secret", in.planned.secrets, in.from_compose, in.service.secrets, in.dump.secrets);
+  compare_grants(in, "secret", in.planned.secrets, in.from_compose, in.service.secrets);
   const bool has_account = in.planned.other_keys.find("credential_spec") != nullptr;  // which may be a config
-  compare_grants(in, "config", in.planned.configs, in.from_compose && !has_account, in.service.configs,
-                 in.dump.configs);
+  compare_grants(in, "config", in.planned.configs, in.from_compose && !has_account, in.service.configs);
 }
 
 void compare_ports(Comparison& in) {
@@ -214,55 +147,36 @@ void compare_ports(Comparison& in) {
   };
   const std::set<Port> planned = fixed_ports(in.planned), live = fixed_ports(in.service);
   const bool complete = std::ranges::none_of(in.planned.ports, &model::PortMapping::has_variable);
-  Texts options;
-  std::set<std::string> removed;
-  bool keeps_one_removed = false;
-  for (const Port& port : live)
-    if (!planned.contains(port) && complete && removed.insert(port_option(port, false)).second)
-      options.insert(options.end(), {"--publish-rm", port_option(port, false)});
-  for (const Port& port : planned)
-    if (!live.contains(port))
-      options.insert(options.end(), {"--publish-add", port_option(port, true)});
-    else
-      keeps_one_removed = keeps_one_removed || removed.contains(port_option(port, false));
-  if (options.empty()) return;
-  Mend mend = keeps_one_removed ? by_deploy()
-              : planned.empty() ? in.removal(std::move(options))
-                                : by_update(std::move(options));
-  in.add("ports", port_texts(planned), port_texts(live), std::move(mend));
+  if (complete ? planned == live : std::ranges::includes(live, planned)) return;
+  if (planned.empty()) in.leave_out("ports");
+  in.add("ports", port_texts(planned), port_texts(live));
 }
 
 void compare_mounts(Comparison& in) {
   bool complete = in.from_compose;
   std::set<std::string> targets;
-  for (std::size_t i = 0; i < in.planned.volumes.size(); ++i) {
-    const model::Mount& mount = in.planned.volumes[i];
+  for (const model::Mount& mount : in.planned.volumes) {
     if (!mount.short_form.empty() || mount.read_only.has_variable() || !in.known(mount.type) ||
         !in.known(mount.target)) {
       complete = false;
       continue;
     }
     targets.insert(*mount.target);
-    compare_mount(in, in.written.volumes[i], mount);
+    compare_mount(in, mount);
   }
   if (in.service.volumes.size() > in.planned.volumes.size()) in.leave_out("mounts");
   for (const model::Mount& live : in.service.volumes)
-    if (complete && !targets.contains(*live.target))
-      in.add("mount " + *live.target, std::nullopt, mount_text(live), by_update({"--mount-rm", *live.target}));
+    if (complete && !targets.contains(*live.target)) in.add("mount " + *live.target, std::nullopt, mount_text(live));
 }
 
 void compare_networks(Comparison& in) {
-  std::map<std::string, Texts> planned;  // the aliases besides the service's name
+  std::set<std::string> planned;
   bool complete = in.from_compose;
-  for (const auto& [name, aliases] : in.planned.networks) {
-    if (!in.known(name)) {
+  for (const model::Attachment& network : in.planned.networks)
+    if (in.known(network.name))
+      planned.insert(*network.name);
+    else
       complete = false;
-      continue;
-    }
-    Texts& known = planned[*name];
-    for (const model::Text& alias : aliases)
-      if (in.known(alias)) known.push_back(*alias);
-  }
   std::set<std::string> live;
   for (const model::Attachment& id : in.service.networks) {
     const auto network = std::ranges::find(in.dump.networks, *id.name, &live::DumpedNetwork::id);
@@ -276,17 +190,11 @@ void compare_networks(Comparison& in) {
     return;
   }
   if (in.found.networks_missing) return;
-  for (const auto& [name, aliases] : planned) {
-    if (live.contains(name)) continue;
-    const bool exists = std::ranges::find(in.dump.networks, name, &live::DumpedNetwork::name) != in.dump.networks.end();
-    Pairs parts{{"name", name}, {"alias", in.planned.key()}};
-    for (const std::string& alias : aliases) parts.emplace_back("alias", alias);
-    in.add("network " + name, "joined", std::nullopt,
-           exists ? by_update({"--network-add", docker::csv_options(parts)}) : by_deploy());
-  }
+  for (const std::string& name : planned)
+    if (!live.contains(name)) in.add("network " + name, "joined", std::nullopt);
   if (!complete) return;
   for (const std::string& name : live)
-    if (!planned.contains(name)) in.add("network " + name, std::nullopt, "joined", by_update({"--network-rm", name}));
+    if (!planned.contains(name)) in.add("network " + name, std::nullopt, "joined");
 }
 
 }  // namespace planner::drift

@@ -40,10 +40,10 @@ namespace {
 
 class NodeComparison {
  public:
-  NodeComparison(const model::Topology& planned, const live::Dump& dump, const std::string& spec)
+  NodeComparison(const model::Topology& planned, const live::Dump& dump, const Commands& commands)
       : planned_(planned),
         dump_(dump),
-        spec_(spec),
+        commands_(commands),
         levels_(model::level_labels(planned)),
         labels_(planned.pools.size(), model::Labels{}) {
     for (const model::PoolIndex pool : planned.pools.indices()) {
@@ -63,8 +63,7 @@ class NodeComparison {
       add(Kind::role, running, "", role_in_swarm(pool.role), live, change_role(running, node));
     if (const std::string_view wanted = model::name_of(pool.availability);
         !node.availability.empty() && node.availability != wanted)
-      add(Kind::availability, running, "", wanted, node.availability,
-          {Mend::Act::update_node, {"--availability", std::string(wanted)}});
+      add(Kind::availability, running, "", wanted, node.availability, commands_.migrate());
     compare_engine(running, node, pool.engine);
     if (!running.node) return;
     const std::string& address = planned_.nodes[*running.node].address;
@@ -72,14 +71,14 @@ class NodeComparison {
       add(Kind::address, running, "", address, node.address,
           by_hand(
               fmt::format("correct the address in {}, or let the node leave and join again with --advertise-addr {}",
-                          spec_, address)));
+                          commands_.spec, address)));
   }
 
   void add_absent(model::NodeIndex index) {
     const model::Node& node = planned_.nodes[index];
     const model::Role role = planned_.pools[node.pool].role;
-    found.push_back({Kind::absent, node.id, "", "", std::string(model::name_of(role)), std::nullopt,
-                     by_hand(fmt::format("join it: the script of `swarmplan bootstrap {}` does", spec_))});
+    found.push_back(
+        {Kind::absent, node.id, "", "", std::string(model::name_of(role)), std::nullopt, commands_.migrate()});
   }
 
   void compare_size(model::PoolIndex index, int running) {
@@ -93,8 +92,6 @@ class NodeComparison {
   std::vector<Difference> found;
 
  private:
-  static Mend by_hand(std::string words) { return {Mend::Act::by_hand, {}, std::move(words)}; }
-
   void add(Kind kind, const RunningNode& running, std::string what, std::optional<std::string_view> planned,
            std::optional<std::string_view> live, Mend mend) {
     const auto owned = [](std::optional<std::string_view> value) {
@@ -106,7 +103,7 @@ class NodeComparison {
   /// Docker refuses to demote a node that is not in the Raft group.
   static Mend stuck_promotion() { return by_hand("let it join the managers first: swarmplan explain promotion-stuck"); }
 
-  /// The script does not touch a manager that Docker calls reachable.
+  /// `migrate` does not touch a manager that Docker calls reachable.
   static Mend remove_replaced(const RunningNode& running) {
     return by_hand(
         fmt::format("first of all remove this stale node, which has no vote: docker node demote {0} && docker "
@@ -114,11 +111,10 @@ class NodeComparison {
                     text::shell_word(running.name)));
   }
 
-  static Mend change_role(const RunningNode& running, const live::DumpedNode& node) {
+  Mend change_role(const RunningNode& running, const live::DumpedNode& node) const {
     if (live::is_replaced(node)) return remove_replaced(running);
-    if (is_manager(node)) return {live::is_down(node) ? Mend::Act::demote_lost : Mend::Act::demote};
-    if (live::is_down(node)) return by_hand(fmt::format("start it, then docker node promote {}", running.name));
-    return {Mend::Act::promote};
+    if (!is_manager(node) && live::is_down(node)) return by_hand("start it, then run " + commands_.migrate().words);
+    return commands_.migrate();
   }
 
   /// A node that is gone is removed. One that is up may be wanted.
@@ -130,13 +126,9 @@ class NodeComparison {
     if (live::awaits_promotion(node))
       return add(Kind::unknown, running, "", std::nullopt, "promoted, without a vote", stuck_promotion());
     if (live::is_down(node))
-      return add(Kind::unknown, running, "", std::nullopt, fmt::format("{}, down", role),
-                 {is_manager(node) ? Mend::Act::remove_lost : Mend::Act::remove_node});
+      return add(Kind::unknown, running, "", std::nullopt, fmt::format("{}, down", role), commands_.migrate());
     add(Kind::unknown, running, "", std::nullopt, role,
-        by_hand(fmt::format("add it to {}, or {}drain it and let it leave the Swarm", spec_,
-                            is_manager(node)
-                                ? fmt::format("first docker node demote {}, then ", text::shell_word(running.name))
-                                : "")));
+        by_hand(fmt::format("add it to {}, or take it out: {}", commands_.spec, commands_.migrate().words)));
   }
 
   /// A key that the spec gives to no node is none of its business.
@@ -146,14 +138,12 @@ class NodeComparison {
       const auto has = std::ranges::find(node.labels, key, &live::DumpedLabel::key);
       if (has != node.labels.end() && has->value == value) continue;
       add(Kind::label, running, key, value,
-          has == node.labels.end() ? std::nullopt : std::optional<std::string_view>(has->value),
-          {Mend::Act::update_node, {"--label-add", key + "=" + value}});
+          has == node.labels.end() ? std::nullopt : std::optional<std::string_view>(has->value), commands_.labels());
     }
     for (const live::DumpedLabel& label : node.labels)
       if (keys_.contains(label.key) && can_be_planned(label) &&
           std::ranges::none_of(wanted, [&](const auto& each) { return each.first == label.key; }))
-        add(Kind::label, running, label.key, std::nullopt, label.value,
-            {Mend::Act::update_node, {"--label-rm", label.key}});
+        add(Kind::label, running, label.key, std::nullopt, label.value, commands_.labels());
   }
 
   /// A spec states the lowest version.
@@ -165,7 +155,7 @@ class NodeComparison {
 
   const model::Topology& planned_;
   const live::Dump& dump_;
-  const std::string& spec_;
+  const Commands& commands_;
   std::vector<std::string> levels_;
   IndexedVector<model::PoolIndex, model::Labels> labels_;
   std::set<std::string, std::less<>> keys_;  // of all labels in the spec
@@ -174,8 +164,8 @@ class NodeComparison {
 }  // namespace
 
 std::vector<Difference> node_differences(const model::Topology& planned, const live::Dump& dump,
-                                         const MatchedNodes& matched, const std::string& spec) {
-  NodeComparison comparison(planned, dump, spec);
+                                         const MatchedNodes& matched, const Commands& commands) {
+  NodeComparison comparison(planned, dump, commands);
   for (const RunningNode& running : matched.running) comparison.compare(running);
   for (const model::NodeIndex node : matched.absent) comparison.add_absent(node);
   for (const model::PoolIndex pool : planned.pools.indices()) comparison.compare_size(pool, matched.scaled[pool]);

@@ -15,7 +15,7 @@
 #include "planner/base/docker/node_match.hpp"
 #include "planner/base/model/node_labels.hpp"
 #include "planner/base/model/service_origin.hpp"
-#include "planner/base/text/ascii.hpp"
+#include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
 
@@ -36,16 +36,6 @@ Texts missing_in(const Texts& texts, const Texts& others) {
     if (std::ranges::none_of(others, [&](const std::string& other) { return normal(other) == normal(text); }))
       missing.push_back(text);
   return missing;
-}
-
-/// Keys of constraints whose values change when nodes get their planned labels and roles.
-std::set<std::string, std::less<>> changing_keys(const std::vector<Difference>& of_nodes) {
-  std::set<std::string, std::less<>> keys;
-  for (const Difference& difference : of_nodes) {
-    if (difference.kind == Kind::label) keys.insert("node.labels." + difference.what);
-    if (difference.kind == Kind::role) keys.insert("node.role");
-  }
-  return keys;
 }
 
 /// A planned image without a digest allows any. A running one has the digest that the client looked up.
@@ -75,8 +65,8 @@ std::string or_none(const Texts& texts) { return texts.empty() ? "none" : fmt::f
 class ServiceComparison {
  public:
   ServiceComparison(const model::Cluster& planned, const stackfile::Stack& stack, const live::Dump& dump,
-                    const std::vector<Difference>& of_nodes, const std::string& spec)
-      : planned_(planned), stack_(stack), dump_(dump), spec_(spec), changing_(changing_keys(of_nodes)) {
+                    const Commands& commands)
+      : planned_(planned), stack_(stack), dump_(dump), commands_(commands) {
     for (const live::DumpedService& service : dump.services) running_.emplace(service.name, &service);
   }
 
@@ -86,14 +76,12 @@ class ServiceComparison {
       auto live = running_.find(name);
       if (live == running_.end()) live = running_.find(service.name);  // created without a stack
       if (live == running_.end()) {
-        add(name, "", size_words(service), std::nullopt, by_deploy());
+        add(name, "", size_words(service), std::nullopt, commands_.deploy(name));
         continue;
       }
       pairs_.emplace(live->second->id, std::pair(&service, live->second));
       compare(service, *live->second);
     }
-    for (Difference& difference : found)
-      if (difference.mend.by_deploy) difference.mend.words += deploy_words();
   }
 
   /// A spec alone cannot have jobs.
@@ -103,7 +91,7 @@ class ServiceComparison {
           stack != nullptr && stack->name == service.stack && !(service.is_job() && stack->files.empty()) &&
           !pairs_.contains(service.id))
         add(service.name, "", std::nullopt, size_words(service),
-            by_hand(fmt::format("add it to {}, or remove it: docker service rm NAME", spec_)));
+            by_hand(fmt::format("add it to {}, or remove it: docker service rm NAME", commands_.spec)));
   }
 
   void add_tasks(const MatchedNodes& matched, const std::set<std::string, std::less<>>& differing_nodes);
@@ -113,23 +101,14 @@ class ServiceComparison {
   std::vector<Difference> found;
 
  private:
-  static Mend by_hand(std::string words) { return {Mend::Act::by_hand, {}, std::move(words)}; }
-
   void add(const std::string& service, std::string what, std::optional<std::string> planned,
-           std::optional<std::string> live, Mend mend) {
+           std::optional<std::string> live, Mend mend = {}) {
     differing_.insert(service);
     found.push_back(
         {Kind::service, "", service, std::move(what), std::move(planned), std::move(live), std::move(mend)});
   }
 
-  static Mend update(Texts options) { return {Mend::Act::update_service, std::move(options)}; }
-
-  std::string deploy_words() const;
-  bool will_break(const std::string& constraint) const {
-    const std::optional<docker::Constraint> parsed = docker::parse_constraint(constraint);
-    return parsed &&
-           std::ranges::any_of(changing_, [&](const std::string& key) { return text::same_word(key, parsed->key); });
-  }
+  Mend mend_of(const model::Service& planned, const live::DumpedService& live, const Texts& unstated) const;
   void compare(const model::Service& planned, const live::DumpedService& live);
   void compare_placement(const model::Service& planned, const live::DumpedService& live);
   ComparedSettings compare_settings_of(const model::Service& planned, const live::DumpedService& live);
@@ -137,13 +116,10 @@ class ServiceComparison {
   const model::Cluster& planned_;
   const stackfile::Stack& stack_;
   const live::Dump& dump_;
-  const std::string& spec_;
+  const Commands& commands_;
   std::map<std::string_view, const live::DumpedService*> running_;
   std::map<std::string_view, std::pair<const model::Service*, const live::DumpedService*>> pairs_;  // by id
-  std::set<std::string, std::less<>> differing_;  // names of services
-  std::set<std::string, std::less<>> changing_;   // keys of constraints
-  std::string stripped_;                          // a service of the stack that a deploy would take settings from
-  Texts taken_;                                   // these settings
+  std::set<std::string, std::less<>> differing_;                                                    // names of services
   bool has_variables_ = false, values_missing_ = false, passwords_missing_ = false, networks_missing_ = false;
 };
 
@@ -152,51 +128,46 @@ void ServiceComparison::compare(const model::Service& planned, const live::Dumpe
   const std::size_t first = found.size();
   ComparedSettings settings = compare_settings_of(planned, live);
   const bool both_run_once = model::is_run_once(planned) && model::is_run_once(live);
+  Mend mend = mend_of(planned, live, settings.unstated);
   if (global != live.is_global() || (planned.is_job() != live.is_job() && !both_run_once)) {
-    const std::string complete = settings.unstated.empty() || live.stack == stack_.name
-                                     ? ""
-                                     : fmt::format("add its {} to {}, ", text::enumerate(settings.unstated), spec_);
-    return add(live.name, "mode", size_words(planned), size_words(live),
-               by_deploy(fmt::format("Swarm cannot change the mode: {}remove the service, then ", complete)));
+    if (mend.act == Mend::Act::deploy)
+      mend = by_hand("Swarm cannot change the mode: remove the service, then run " + mend.words);
+    return add(live.name, "mode", size_words(planned), size_words(live), std::move(mend));
   }
   if (!planned.image->empty() && !planned.image.has_variable() && !is_same_image(*planned.image, *live.image))
-    add(live.name, "image", *planned.image, *live.image, update({"--image", *planned.image}));
+    add(live.name, "image", *planned.image, *live.image);
   if (!global && planned.count() != live.count() && !planned.replicas.has_variable() && !model::is_scheduled(planned))
-    add(live.name, "replicas", std::to_string(planned.count()), std::to_string(live.count()),
-        update({"--replicas", std::to_string(planned.count())}));
+    add(live.name, "replicas", std::to_string(planned.count()), std::to_string(live.count()));
   compare_placement(planned, live);
   for (SettingDifference& each : settings.differences)
-    add(live.name, std::move(each.what), std::move(each.planned), std::move(each.live), std::move(each.mend));
-  // Between an update of some parts and the deploy of the others the service could be without its network or secret.
-  const std::span<Difference> parts = std::span(found).subspan(first);
-  if (std::ranges::none_of(parts, [](const Difference& part) { return part.mend.by_deploy; })) return;
-  for (Difference& part : parts)
-    if (part.mend.act == Mend::Act::update_service && !part.mend.before_nodes) part.mend = by_deploy();
+    add(live.name, std::move(each.what), std::move(each.planned), std::move(each.live));
+  for (Difference& difference : std::span(found).subspan(first)) difference.mend = mend;
 }
 
-/// The stack of a spec without compose files has only what the spec says.
-std::string ServiceComparison::deploy_words() const {
-  if (taken_.empty() && stack_.name.empty()) return "deploy its stack, as NEXT.md of the plan says";
-  if (taken_.empty()) return fmt::format("deploy the stack: swarmplan stack {} prints it", spec_);
-  return fmt::format(
-      "make the change in the stack as it runs, which swarmplan stack --from-live {} prints, and deploy that: the "
-      "stack of {} would take the {} from {}",
-      stack_.name.empty() ? "NAME" : stack_.name, spec_, text::enumerate(taken_), stripped_);
+/// A deploy sends the whole service. Without compose files, that has only what the spec says.
+Mend ServiceComparison::mend_of(const model::Service& planned, const live::DumpedService& live,
+                                const Texts& unstated) const {
+  if (model::is_run_once(planned) || model::is_run_once(live))
+    return by_hand("it runs once, and any change runs it again. After a rollback, leave it as it is");
+  if (live.stack.empty() || live.name != stackfile::deployed_name(stack_.name, planned.name))
+    return by_hand(fmt::format("no stack of {} has deployed it, so use docker service update, or correct the spec",
+                               commands_.spec));
+  if (unstated.empty()) return commands_.deploy(live.name);
+  return by_hand(
+      fmt::format("a deploy would remove its {}, which {} omits. Add them, or change and deploy the stack "
+                  "that swarmplan stack --from-live {} prints",
+                  text::enumerate(unstated), commands_.spec, text::shell_word(live.stack)));
 }
 
 ComparedSettings ServiceComparison::compare_settings_of(const model::Service& planned,
                                                         const live::DumpedService& live) {
   const model::StackSource* stack = model::find_stack(planned_, planned.stack);
   const bool from_files = stack != nullptr && !stack->files.empty();
-  ComparedSettings compared = compare_settings(stack_, planned, from_files, live, dump_, spec_);
+  ComparedSettings compared = compare_settings(stack_, planned, from_files, live, dump_);
   has_variables_ = has_variables_ || compared.has_variables;
   passwords_missing_ = passwords_missing_ || compared.passwords_missing;
   values_missing_ = values_missing_ || compared.values_missing;
   networks_missing_ = networks_missing_ || compared.networks_missing;
-  if (taken_.empty() && !compared.unstated.empty() && live.stack == stack_.name) {
-    stripped_ = live.name;
-    taken_ = compared.unstated;
-  }
   return compared;
 }
 
@@ -225,19 +196,8 @@ std::vector<std::string> ServiceComparison::not_compared() const {
 
 void ServiceComparison::compare_placement(const model::Service& planned, const live::DumpedService& live) {
   const Texts wanted = shown(planned.constraints), running = shown(live.constraints);
-  Texts options, early, constraints = running;
-  for (const std::string& text : missing_in(running, wanted)) {
-    if (will_break(text)) std::erase(constraints, text);
-    Texts& which = will_break(text) ? early : options;
-    which.insert(which.end(), {"--constraint-rm", text});
-  }
-  if (!early.empty())
-    add(live.name, "constraints", or_none(constraints), or_none(running),
-        {Mend::Act::update_service, std::move(early), "", true});
-  for (const std::string& text : missing_in(wanted, running)) options.insert(options.end(), {"--constraint-add", text});
-  if (!options.empty())
-    add(live.name, "constraints", or_none(wanted), or_none(constraints), update(std::move(options)));
-  options.clear();
+  if (!missing_in(running, wanted).empty() || !missing_in(wanted, running).empty())
+    add(live.name, "constraints", or_none(wanted), or_none(running));
   const Texts spread = shown(planned.preferences);
   Texts preferences = shown(live.preferences);
   std::erase_if(preferences, [&](const std::string& text) {
@@ -249,16 +209,11 @@ void ServiceComparison::compare_placement(const model::Service& planned, const l
   if (spread.empty() && !planned.spread_written && preferences == Texts{*model::spread_over("zone")} &&
       std::ranges::none_of(dump_.nodes, has_zone))
     preferences.clear();
-  if (spread != preferences && !live.is_global()) {  // Swarm ignores those of a global service
-    for (const std::string& text : preferences)
-      options.insert(options.end(), {"--placement-pref-rm", "spread=" + text});
-    for (const std::string& text : spread) options.insert(options.end(), {"--placement-pref-add", "spread=" + text});
-    add(live.name, "spread", or_none(spread), or_none(preferences), update(std::move(options)));
-  }
+  if (spread != preferences && !live.is_global())  // Swarm ignores those of a global service
+    add(live.name, "spread", or_none(spread), or_none(preferences));
   const std::int64_t most = *planned.max_per_node;
   if (live.max_per_node != most && !live.is_global() && !planned.max_per_node.has_variable())
-    add(live.name, "max_per_node", std::to_string(most), std::to_string(*live.max_per_node),
-        update({"--replicas-max-per-node", std::to_string(most)}));
+    add(live.name, "max_per_node", std::to_string(most), std::to_string(*live.max_per_node));
 }
 
 /// Swarm moves tasks by itself when labels, roles or constraints change, so only services and nodes without any
@@ -274,6 +229,7 @@ void ServiceComparison::add_tasks(const MatchedNodes& matched,
     const auto node = nodes.find(task.node);
     if (task.desired != "running" || pair == pairs_.end() || node == nodes.end()) continue;
     const auto& [service, live] = pair->second;
+    if (model::is_run_once(*live)) continue;
     if (!node->second->pool || differing_.contains(live->name) || differing_nodes.contains(node->second->name))
       continue;
     docker::NodeAttributes attributes = stackfile::pool_attributes(planned_.topology, *node->second->pool, levels);
@@ -283,23 +239,19 @@ void ServiceComparison::add_tasks(const MatchedNodes& matched,
       ++misplaced[{live->name, node->second->name}];
   }
   for (const auto& [where, count] : misplaced)
-    found.push_back({Kind::task,
-                     where.second,
-                     where.first,
-                     "",
-                     std::nullopt,
-                     text::counted(count, "task"),
-                     {Mend::Act::update_service, {"--force"}}});
+    found.push_back({Kind::task, where.second, where.first, "", std::nullopt, text::counted(count, "task"),
+                     by_hand("unless it has local data there, replace its tasks: docker service update --force " +
+                             text::shell_word(where.first))});
 }
 
 }  // namespace
 
 ServiceDifferences service_differences(const model::Cluster& planned, const stackfile::Stack& stack,
                                        const live::Dump& dump, const MatchedNodes& matched,
-                                       const std::vector<Difference>& of_nodes, const std::string& spec) {
+                                       const std::vector<Difference>& of_nodes, const Commands& commands) {
   std::set<std::string, std::less<>> differing_nodes;
   for (const Difference& difference : of_nodes) differing_nodes.insert(difference.node);
-  ServiceComparison comparison(planned, stack, dump, of_nodes, spec);
+  ServiceComparison comparison(planned, stack, dump, commands);
   comparison.compare_all();
   comparison.add_tasks(matched, differing_nodes);
   comparison.add_unknown();

@@ -20,29 +20,19 @@ struct Comparison {
   bool from_compose;              // the plan is complete: what it does not name must not be there
   const live::DumpedService& service;
   const live::Dump& dump;
-  const std::string& spec;  // the name of its file
   ComparedSettings found = {};
 
   /// The value of a text of the plan. Returns nullopt, and notes that, if the deploy replaces a variable in it.
   std::optional<std::string> known(const model::Text& text);
   /// Returns whether the texts are equal. A mask of a snapshot matches any text, which is noted.
   bool matches(std::string_view plan, std::string_view live);
-  void add(std::string what, std::optional<std::string> plan, std::optional<std::string> live, Mend mend);
+  void add(std::string what, std::optional<std::string> plan, std::optional<std::string> live);
 
   /// Something of `part` runs that the spec leaves out. Compose files are complete.
   void leave_out(const char* part);
-
-  /// Of ports or reservations that run. Who plans with a spec may have left them out, so only a person removes them.
-  Mend removal(Texts options) const;
 };
 
-/// By `docker service update` with these options.
-inline Mend by_update(Texts options) { return {Mend::Act::update_service, std::move(options)}; }
-
-/// Quoted, with a space between them.
-std::string in_shell(const Texts& words);
-
-// Lists whose entries have names: `docker service update` adds and removes them one by one.
+// These compare lists whose entries have names.
 
 void compare_environment(Comparison& in);
 void compare_ports(Comparison& in);

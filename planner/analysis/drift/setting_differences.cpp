@@ -1,5 +1,3 @@
-// The settings of a service that `docker service update` replaces as a whole. Source: github.com/docker/cli
-// cli/command/service/update.go.
 #include "planner/analysis/drift/setting_differences.hpp"
 
 #include <fmt/format.h>
@@ -16,6 +14,7 @@
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/shell_word.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/read_service.hpp"
 #include "planner/input/stackfile/service_tree.hpp"
 #include "planner/input/stackfile/swarm_terms.hpp"
@@ -25,17 +24,15 @@ namespace planner::drift {
 namespace {
 
 std::string words_or(const Texts& words, std::string_view none) {
-  return words.empty() ? std::string(none) : in_shell(docker::masked_arguments(words));
+  std::string line;
+  for (const std::string& word : docker::masked_arguments(words))
+    line += (line.empty() ? "" : " ") + text::shell_word(word);
+  return words.empty() ? std::string(none) : line;
 }
 
 /// A snapshot masks passwords, which then cannot be compared.
 bool has_same_words(Comparison& in, const Texts& planned, const Texts& live) {
   return std::ranges::equal(planned, live, [&](const auto& one, const auto& other) { return in.matches(one, other); });
-}
-
-/// A printed command must not show a password, so only a deploy sets one.
-Mend unless_password(const Texts& words, Mend mend) {
-  return docker::masked_arguments(words) == words ? std::move(mend) : by_deploy();
 }
 
 /// Returns nullopt if the plan says nothing of them, or if one has a variable.
@@ -44,25 +41,22 @@ std::optional<Texts> planned_words(Comparison& in, const std::vector<model::Text
   return words.empty() && !in.from_compose ? std::nullopt : std::optional(model::values_of(words));
 }
 
-void compare_words(Comparison& in, const char* what, std::vector<model::Text> model::Service::*words,
-                   const char* option) {
+void compare_words(Comparison& in, const char* what, std::vector<model::Text> model::Service::*words) {
   const std::optional<Texts> planned = planned_words(in, in.planned.*words);
   const Texts live = model::values_of(in.service.*words);
   if (!planned && !live.empty()) in.leave_out(what);
   if (!planned || has_same_words(in, *planned, live)) return;
   constexpr std::string_view none = "that of the image";
-  in.add(what, words_or(*planned, none), words_or(live, none),
-         unless_password(*planned, by_update({option, in_shell(*planned)})));
+  in.add(what, words_or(*planned, none), words_or(live, none));
 }
 
 /// An amount that the spec does not state is none, or left alone.
-void compare_resources(Comparison& in, const std::string& what, const std::string& option,
-                       const model::Resources& wanted, bool all, const model::Resources& live) {
+void compare_resources(Comparison& in, const char* what, const model::Resources& wanted, bool all,
+                       const model::Resources& live) {
   if (wanted.has_variable()) return;
-  Texts options, before, after;
+  Texts before, after;
   const auto compare = [&](const char* name, bool stated, std::int64_t plan, std::int64_t now, auto in_words) {
     if ((!stated && !all) || plan == now) return;
-    options.insert(options.end(), {fmt::format("{}-{}", option, name), in_words(plan)});
     before.push_back(fmt::format("{} {}", name, now == 0 ? "none" : in_words(now)));
     after.push_back(fmt::format("{} {}", name, plan == 0 ? "none" : in_words(plan)));
   };
@@ -70,7 +64,7 @@ void compare_resources(Comparison& in, const std::string& what, const std::strin
           [](std::int64_t nano) { return stackfile::cpus_text(static_cast<double>(nano) / 1e9); });
   compare("memory", wanted.memory.is_given(), *wanted.memory, *live.memory,
           [](std::int64_t bytes) { return bytes == 0 ? "0" : stackfile::size_text(bytes); });
-  if (option == "--limit")
+  if (std::string_view(what) == "limits")
     compare("pids", wanted.pids.is_given(), *wanted.pids, *live.pids,
             [](std::int64_t count) { return std::to_string(count); });
   std::map<std::string, std::array<std::int64_t, 2>> kinds;  // planned, live
@@ -78,23 +72,18 @@ void compare_resources(Comparison& in, const std::string& what, const std::strin
   for (const auto& [kind, amount] : live.generic_amounts()) kinds[kind][1] += amount;
   for (const auto& [kind, amounts] : kinds) {
     if (amounts[0] == amounts[1]) continue;
-    if (amounts[0] == 0)
-      options.insert(options.end(), {"--generic-resource-rm", kind});
-    else
-      options.insert(options.end(), {"--generic-resource-add", fmt::format("{}={}", kind, amounts[0])});
     before.push_back(fmt::format("{} {}", kind, amounts[1]));
     after.push_back(fmt::format("{} {}", kind, amounts[0]));
   }
-  if (options.empty()) return;
-  const bool none = !wanted.cpus && !wanted.memory && !wanted.pids && wanted.generic.empty();
-  in.add(what, fmt::format("{}", fmt::join(after, ", ")), fmt::format("{}", fmt::join(before, ", ")),
-         none ? in.removal(std::move(options)) : by_update(std::move(options)));
+  if (before.empty()) return;
+  if (!wanted.cpus && !wanted.memory && !wanted.pids && wanted.generic.empty()) in.leave_out(what);
+  in.add(what, fmt::format("{}", fmt::join(after, ", ")), fmt::format("{}", fmt::join(before, ", ")));
 }
 
 /// A part that the plan leaves out may be as Swarm has it or as the stack of swarmplan does.
-void compare_policy(Comparison& in, const char* what, const std::string& option, std::span<const UsualPart> usual,
-                    const PolicyParts& planned, const PolicyParts& live, const PolicyParts& in_stack = {}) {
-  Texts options, before, after;
+void compare_policy(Comparison& in, const char* what, std::span<const UsualPart> usual, const PolicyParts& planned,
+                    const PolicyParts& live, const PolicyParts& in_stack = {}) {
+  Texts before, after;
   for (const auto& [name, value] : usual) {
     const auto running = live.find(name);
     const auto deployed = in_stack.find(name);
@@ -108,16 +97,13 @@ void compare_policy(Comparison& in, const char* what, const std::string& option,
       in.leave_out(what);
       continue;
     }
-    options.insert(options.end(), {fmt::format("{}{}", option, name), wanted});
     before.push_back(fmt::format("{} {}", name, now));
     after.push_back(fmt::format("{} {}", name, wanted));
   }
-  if (!options.empty())
-    in.add(what, fmt::format("{}", fmt::join(after, ", ")), fmt::format("{}", fmt::join(before, ", ")),
-           by_update(std::move(options)));
+  if (!before.empty())
+    in.add(what, fmt::format("{}", fmt::join(after, ", ")), fmt::format("{}", fmt::join(before, ", ")));
 }
 
-/// `docker service update` takes the test as one text for a shell, and no other form.
 void compare_check(Comparison& in) {
   const model::Healthcheck planned = in.planned.healthcheck.value_or(model::Healthcheck{}),
                            live = in.service.healthcheck.value_or(model::Healthcheck{});
@@ -126,14 +112,10 @@ void compare_check(Comparison& in) {
   if (!test && !live_test.empty()) in.leave_out("health check");
   if (test && !has_same_words(in, *test, live_test)) {
     constexpr std::string_view none = "that of the image";
-    const bool off = test == Texts{"NONE"}, shell = test->size() == 2 && test->front() == "CMD-SHELL";
-    in.add("test of the health check", words_or(*test, none), words_or(live_test, none),
-           off                      ? by_update({"--no-healthcheck"})
-           : shell || test->empty() ? unless_password(*test, by_update({"--health-cmd", shell ? test->back() : ""}))
-                                    : by_deploy());
-    if (off) return;  // the option removes the other parts
+    in.add("test of the health check", words_or(*test, none), words_or(live_test, none));
+    if (test == Texts{"NONE"}) return;  // The other parts do not matter then.
   }
-  compare_policy(in, "health check", "--health-", usual_check, parts_of(planned), parts_of(live));
+  compare_policy(in, "health check", usual_check, parts_of(planned), parts_of(live));
 }
 
 struct Logging {
@@ -149,12 +131,10 @@ Logging logging_of(const model::Service& service) {
   return result;
 }
 
-/// A snapshot may have the names of options alone. `docker service update` cannot take a driver away.
+/// A snapshot may have the names of options alone.
 void compare_logging(Comparison& in) {
   const Logging planned = logging_of(in.planned), live = logging_of(in.service);
-  bool sayable = !planned.driver->empty();
-  for (const auto& [key, value] : planned.options)
-    sayable = in.known(value) && !docker::holds_password(key, *value) && sayable;
+  for (const auto& [key, value] : planned.options) in.known(value);
   if (!in.known(planned.driver) || !in.from_compose) {
     if (!live.driver->empty()) in.leave_out("logging");
     return;
@@ -166,18 +146,16 @@ void compare_logging(Comparison& in) {
                (option.second->empty() || found->second.has_variable() || found->second == *option.second);
       });
   if (planned.driver == *live.driver && same_options) return;
-  Texts options{"--log-driver", *planned.driver}, after{*planned.driver}, before{*live.driver};
-  for (const auto& [key, value] : planned.options) {
+  Texts after{*planned.driver}, before{*live.driver};
+  for (const auto& [key, value] : planned.options)
     after.push_back(key + "=" + (in.known(value) ? docker::masked_value(key, *value) : "set at the deploy"));
-    options.insert(options.end(), {"--log-opt", after.back()});
-  }
   for (const auto& [key, value] : live.options)
     before.push_back(value->empty() ? key : key + "=" + docker::masked_value(key, *value));
   const auto in_words = [](Texts texts) {
     std::erase(texts, "");
     return texts.empty() ? std::string("that of the engine") : fmt::format("{}", fmt::join(texts, " "));
   };
-  in.add("logging", in_words(after), in_words(before), sayable ? by_update(std::move(options)) : by_deploy());
+  in.add("logging", in_words(after), in_words(before));
 }
 
 /// "net_admin" → "CAP_NET_ADMIN", as the client sends it.
@@ -231,27 +209,27 @@ std::optional<std::string> setting_words(Comparison& in, const Texts& entries, s
 
 void compare_others(Comparison& in) {
   struct Other {
-    const char *key, *option;  // of docker service update; null: it has none that replaces the value
+    const char* key;
     const char* usual = "";
   };
-  constexpr Other others[] = {{"hostname", "--hostname"},
-                              {"user", "--user"},
-                              {"working_dir", "--workdir"},
-                              {"stop_signal", "--stop-signal"},
-                              {"stop_grace_period", "--stop-grace-period", "10s"},
-                              {"endpoint_mode", "--endpoint-mode", "vip"},
-                              {"init", "--init", "false"},
-                              {"read_only", "--read-only", "false"},
-                              {"tty", "--tty", "false"},
-                              {"stdin_open", nullptr, "false"},
-                              {"cap_add", nullptr},
-                              {"cap_drop", nullptr},
-                              {"dns", nullptr},
-                              {"dns_search", nullptr},
-                              {"extra_hosts", nullptr},
-                              {"sysctls", nullptr},
-                              {"ulimits", nullptr}};
-  for (const auto& [key, option, usual] : others) {
+  constexpr Other others[] = {{"hostname"},
+                              {"user"},
+                              {"working_dir"},
+                              {"stop_signal"},
+                              {"stop_grace_period", "10s"},
+                              {"endpoint_mode", "vip"},
+                              {"init", "false"},
+                              {"read_only", "false"},
+                              {"tty", "false"},
+                              {"stdin_open", "false"},
+                              {"cap_add"},
+                              {"cap_drop"},
+                              {"dns"},
+                              {"dns_search"},
+                              {"extra_hosts"},
+                              {"sysctls"},
+                              {"ulimits"}};
+  for (const auto& [key, usual] : others) {
     const bool flag = std::string_view(usual) == "false";
     const Texts written = entries_of(in.planned, key, flag);
     const std::optional<std::string> planned = setting_words(in, written, usual);
@@ -263,10 +241,7 @@ void compare_others(Comparison& in) {
       in.leave_out("other settings");
       continue;
     }
-    Mend mend = by_deploy();
-    if (option != nullptr) mend = by_update(flag ? Texts{fmt::format("{}={}", option, wanted)} : Texts{option, wanted});
-    in.add(key, wanted.empty() ? std::nullopt : std::optional(wanted), now.empty() ? std::nullopt : std::optional(now),
-           std::move(mend));
+    in.add(key, wanted.empty() ? std::nullopt : std::optional(wanted), now.empty() ? std::nullopt : std::optional(now));
   }
 }
 
@@ -276,27 +251,21 @@ void compare_policies(Comparison& in) {
   const auto parts = []<class Policy>(const std::optional<Policy>& policy) {
     return policy ? parts_of(*policy) : PolicyParts();
   };
-  compare_policy(in, "restart policy", "--restart-", usual_restart, parts(planned.restart), parts(live.restart));
+  compare_policy(in, "restart policy", usual_restart, parts(planned.restart), parts(live.restart));
   if (live.is_job()) return;
-  compare_policy(in, "update policy", "--update-", usual_update, parts(planned.update), parts(live.update),
+  compare_policy(in, "update policy", usual_update, parts(planned.update), parts(live.update),
                  planned.as_written ? PolicyParts() : parts_of(stackfile::update_policy(planned)));
-  compare_policy(in, "rollback policy", "--rollback-", usual_update, parts(planned.rollback), parts(live.rollback),
+  compare_policy(in, "rollback policy", usual_update, parts(planned.rollback), parts(live.rollback),
                  planned.as_written ? PolicyParts() : parts_of(stackfile::rollback_policy(planned)));
 }
 
 void compare_limits(Comparison& in) {
   const model::Resources live = in.service.limit.value_or(model::Resources{});
   if (!in.planned.limit && (live.cpus || live.memory || live.pids)) in.leave_out("limits");
-  compare_resources(in, "limits", "--limit", in.planned.limit.value_or(model::Resources{}), in.from_compose, live);
+  compare_resources(in, "limits", in.planned.limit.value_or(model::Resources{}), in.from_compose, live);
 }
 
 }  // namespace
-
-std::string in_shell(const Texts& words) {
-  std::string line;
-  for (const std::string& word : words) line += (line.empty() ? "" : " ") + text::shell_word(word);
-  return line;
-}
 
 std::optional<std::string> Comparison::known(const model::Text& text) {
   found.has_variables = found.has_variables || text.has_variable();
@@ -308,8 +277,8 @@ bool Comparison::matches(std::string_view plan, std::string_view live) {
   return docker::matches_masked(live, plan);
 }
 
-void Comparison::add(std::string what, std::optional<std::string> plan, std::optional<std::string> live, Mend mend) {
-  found.differences.push_back({std::move(what), std::move(plan), std::move(live), std::move(mend)});
+void Comparison::add(std::string what, std::optional<std::string> plan, std::optional<std::string> live) {
+  found.differences.push_back({std::move(what), std::move(plan), std::move(live)});
 }
 
 void Comparison::leave_out(const char* part) {
@@ -317,19 +286,11 @@ void Comparison::leave_out(const char* part) {
     found.unstated.emplace_back(part);
 }
 
-Mend Comparison::removal(Texts options) const {
-  if (from_compose) return by_update(std::move(options));
-  return {Mend::Act::by_hand,
-          {},
-          fmt::format("add them to {}, or remove them: docker service update {} {}", spec, in_shell(options),
-                      text::shell_word(service.name))};
-}
-
 ComparedSettings compare_settings(const stackfile::Stack& stack, const model::Service& planned, bool from_compose,
-                                  const live::DumpedService& service, const live::Dump& dump, const std::string& spec) {
-  Comparison in{stack, planned, stackfile::as_deployed(stack, planned), from_compose, service, dump, spec};
-  compare_words(in, "entrypoint", &model::Service::entrypoint, "--entrypoint");
-  compare_words(in, "command", &model::Service::command, "--args");
+                                  const live::DumpedService& service, const live::Dump& dump) {
+  Comparison in{stack, planned, stackfile::as_deployed(stack, planned), from_compose, service, dump};
+  compare_words(in, "entrypoint", &model::Service::entrypoint);
+  compare_words(in, "command", &model::Service::command);
   compare_environment(in);
   compare_ports(in);
   compare_mounts(in);
@@ -337,7 +298,7 @@ ComparedSettings compare_settings(const stackfile::Stack& stack, const model::Se
   compare_secrets_and_configs(in);
   compare_labels(in);
   compare_limits(in);
-  compare_resources(in, "reservations", "--reserve", planned.reserved(), true, service.reserved());
+  compare_resources(in, "reservations", planned.reserved(), true, service.reserved());
   compare_check(in);
   compare_policies(in);
   compare_logging(in);

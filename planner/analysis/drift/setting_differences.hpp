@@ -5,7 +5,6 @@
 #include <string>
 #include <vector>
 
-#include "planner/analysis/drift/drift.hpp"
 #include "planner/input/live/dump.hpp"
 #include "planner/input/stackfile/stack.hpp"
 
@@ -16,11 +15,7 @@ using Texts = std::vector<std::string>;
 struct SettingDifference {
   std::string what;                          // "environment PASSWORD"
   std::optional<std::string> planned, live;  // nullopt: there is none
-  Mend mend;
 };
-
-/// What only a deploy of the stack does. How to deploy it is appended to `before` when all services are compared.
-inline Mend by_deploy(std::string before = "") { return {Mend::Act::by_hand, {}, std::move(before), false, true}; }
 
 struct ComparedSettings {
   std::vector<SettingDifference> differences;  // in the order above
@@ -32,8 +27,8 @@ struct ComparedSettings {
 };
 
 /// A service of a compose file is stated as a whole. One that only the spec has is stated in what it names, in its
-/// ports and in its reservations. `spec` is the name of the spec's file, for commands in sentences.
+/// ports and in its reservations.
 ComparedSettings compare_settings(const stackfile::Stack& stack, const model::Service& planned, bool from_compose,
-                                  const live::DumpedService& service, const live::Dump& dump, const std::string& spec);
+                                  const live::DumpedService& service, const live::Dump& dump);
 
 }  // namespace planner::drift

@@ -1,4 +1,4 @@
-// Answers whether a change of a service leaves its data behind. `plan`, `report --against`, `drift` and `deploy` all
+// Answers whether a change of a service leaves its data behind. `plan`, `report --against`, `labels` and `deploy` all
 // ask here. A deploy copies no data, so a service that gets another volume, folder or node starts without what it had.
 #pragma once
 

@@ -74,15 +74,6 @@ bool holds_logs(std::string_view target) {
           !has_word_of(target, " kafka kraft zookeeper raft data "));
 }
 
-/// Turns " a b " into "(a|b)".
-std::string alternatives(std::string_view list) {
-  std::string pattern(list.substr(1, list.size() - 2));
-  std::ranges::replace(pattern, ' ', '|');
-  return "(" + pattern + ")";
-}
-
-std::string word_pattern(const std::string& words) { return "(^|[^a-z])" + words + "($|[^a-z])"; }
-
 }  // namespace
 
 /// A JSON file is often a store, as Traefik's acme.json is.
@@ -103,18 +94,6 @@ bool may_mount_file(std::string_view source, std::string_view target) {
   };
   return is_plain_file(source) || is_plain_file(target) || last_name(source) == ".env" ||
          (has_ending(source) && has_ending(target));
-}
-
-StoragePatterns storage_patterns() {
-  const std::string file_systems = word_pattern(alternatives(kFileSystems));
-  return {.shared_driver = file_systems + "|" + word_pattern(alternatives(kNetworkDrivers)) + "|s3fs",
-          .zone_driver = word_pattern(alternatives(kBlockDrivers)),
-          .shared_type = file_systems,
-          .system_path = "^" + alternatives(kSystemTrees) + "(/|$)|^" + alternatives(kSystemPaths) +
-                         "/?$|^(/dev|/run|/var/run|/var/log)(/|$)|[.]sock$",
-          .disk_path = "^/dev/(.*[^a-z])?" + alternatives(kDisks) + "|^(/var)?/run/(.*[^a-z])?(media|mnt|mount)",
-          .settings_file = "[^/][.]" + alternatives(kFileEndings) + "$",
-          .no_data_target = "^/var/log(/|$)"};
 }
 
 bool lies_under(std::string_view path, std::string_view root) {

@@ -32,17 +32,6 @@ bool holds_no_data(std::string_view source, std::string_view target);
 /// Returns true for a path under /run that names no data. Programs keep sockets, locks and process IDs there.
 bool is_for_runtime_files(std::string_view target);
 
-/// The scripts classify running mounts by these extended regular expressions, which are made from the same lists. They
-/// match no more than the functions above, so a mount that they miss counts as data on one node.
-struct StoragePatterns {
-  std::string shared_driver, zone_driver, shared_type;  // for text in lower case
-  std::string system_path, disk_path;                   // A path that matches both may hold data.
-  std::string settings_file;                            // Both the path and the target must match.
-  std::string no_data_target;
-};
-
-StoragePatterns storage_patterns();
-
 /// Returns whether every Linux host with Docker has this path.
 bool is_on_every_host(std::string_view path);
 

@@ -105,7 +105,7 @@ class TargetFinder {
   }
 
   void add_changes() {
-    for (const drift::Difference& difference : drift::node_differences(topology_, dump_, matched_, spec_.file)) {
+    for (const drift::Difference& difference : drift::node_differences(topology_, dump_, matched_, {spec_.file})) {
       const auto id = ids_.find(difference.node);
       if (difference.kind != drift::Kind::label || id == ids_.end()) continue;
       NodeChange& change = found_.changes[id->second];

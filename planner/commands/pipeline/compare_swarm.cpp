@@ -9,13 +9,12 @@
 #include "planner/input/live/read_dump.hpp"
 #include "planner/input/stackfile/stack.hpp"
 #include "planner/output/report/moves/drift_formats.hpp"
-#include "planner/output/scripts/script_files.hpp"
 #include "planner/rules/run_rules.hpp"
 
 namespace planner::pipeline {
 
 DriftAnswer find_drift(const NamedText& spec, const NamedText& dump, std::string_view format,
-                       const model::InputFiles& inputs, int columns) {
+                       const model::InputFiles& inputs, int columns, const std::string& context) {
   if (std::optional<text::Finding> refused =
           intake::refuse_kind(spec.text, spec.name, intake::Wanted::spec, "drift")) {
     if (intake::kind_of("-", spec.text) == intake::FileKind::dump)
@@ -54,11 +53,10 @@ DriftAnswer find_drift(const NamedText& spec, const NamedText& dump, std::string
               .help = "add the output of docker node ls, or use swarmplan snapshot"}},
             {}};
   const drift::Drift found =
-      drift::find_drift(planned, stackfile::make_stack(planned), *reading.dump, std::string(spec.name));
-  const report::Compared compared{planned.name, std::string(spec.name), std::string(dump.name), planned.swarm_id};
+      drift::find_drift(planned, stackfile::make_stack(planned), *reading.dump, {std::string(spec.name), context});
+  const report::Compared compared{planned.name, std::string(spec.name), std::string(dump.name)};
   return {{},
           format == "json" ? report::emit_drift_json(found).text()
-          : format == "sh" ? scripts::emit_drift_script(found, compared).text()
                            : report::emit_drift_text(found, compared, columns).text(),
           !found.differences.empty()};
 }

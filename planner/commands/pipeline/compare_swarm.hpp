@@ -21,8 +21,10 @@ struct DriftAnswer {
   bool differs = false;
 };
 
-/// `format`: text, json, sh. `columns`: of the text.
+/// `format`: text or json. `columns`: of the text. `context`: the Docker context that the dump is from, if it was
+/// named.
 DriftAnswer find_drift(const NamedText& spec, const NamedText& dump, std::string_view format,
-                       const model::InputFiles& inputs = {}, int columns = text::kPageWidth);
+                       const model::InputFiles& inputs = {}, int columns = text::kPageWidth,
+                       const std::string& context = "");
 
 }  // namespace planner::pipeline

@@ -51,7 +51,7 @@ Markdown running_swarm_section(const report::Report& report) {
       "- Run {}. It refuses a deploy that leaves the data of a service behind, and it changes a running service only "
       "if "
       "the spec has the `swarm_id` of this Swarm. To remove old services, add `--prune`.\n"
-      "- {} lists what still differs, such as old labels.\n\n",
+      "- {} lists what still differs.\n\n",
       markdown_code(Shell("swarmplan migrate --live {}", spec).text()),
       markdown_code(Shell("swarmplan deploy {}", spec).text()),
       markdown_code(Shell("swarmplan drift {} --live", spec).text()));

@@ -2,7 +2,6 @@
 
 #include "embedded/remote.sh.hpp"
 #include "embedded/shared_ssh.sh.hpp"
-#include "embedded/swarm_id.sh.hpp"
 
 namespace planner::scripts {
 
@@ -11,7 +10,5 @@ Shell connection_functions() {
   functions += embedded::shared_ssh_sh::functions;
   return functions;
 }
-
-Shell swarm_id_functions() { return embedded::swarm_id_sh::functions; }
 
 }  // namespace planner::scripts

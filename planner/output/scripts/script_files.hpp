@@ -1,13 +1,12 @@
 #pragma once
-// Generates the shell scripts with which a user sets up a cluster (`swarmplan plan`) or corrects it
-// (`swarmplan drift`). Their fixed text is in the .sh files of this folder. Their data comes from the spec, the user's
+// Generates the shell scripts with which a user sets up a cluster (`swarmplan plan`).
+// Their fixed text is in the .sh files of this folder. Their data comes from the spec, the user's
 // TOML description of the cluster, which a Report holds in analysed form. A Cluster is the parsed spec alone. Shell and
 // JsonText are strings that hold shell source code and JSON.
 #include <string>
 #include <vector>
 
 #include "planner/output/languages/languages.hpp"
-#include "planner/output/report/moves/drift_formats.hpp"
 #include "planner/output/report/story/report.hpp"
 
 namespace planner::scripts {
@@ -28,10 +27,6 @@ Shell emit_firewall_script(const report::Report& report);
 Shell emit_services_script(const report::Report& report);
 /// Returns haproxy.sh, which configures HAProxy on the load balancers.
 Shell emit_haproxy_script(const report::Report& report);
-
-/// Returns the script of `drift --format sh`, which changes a running Swarm to match its spec. `drift` lists the
-/// differences, and `compared` has the names of the spec and of the Swarm.
-Shell emit_drift_script(const drift::Drift& drift, const report::Compared& compared);
 
 /// These functions return the reason why wireguard.sh, services.sh or haproxy.sh, respectively, is not generated for
 /// the cluster, or an empty string if it is.

@@ -234,12 +234,11 @@ TEST_CASE("stack and plan ask for labels.sh where the stack spreads over a label
     CHECK(stack.code == 0);
     CHECK(plan.code == 0);
     CHECK(stack.out == read_file(folder.file("plan/stack.yml")));
-    CHECK(contains(stack.err, "labels.sh") != label.empty());
+    CHECK(contains(stack.err, "swarmplan labels " + spec + " --apply") != label.empty());
+    CHECK(contains(plan.err, "labels.sh before you deploy") != label.empty());
     CHECK(run({"labels", spec}).err.empty());
-    for (const std::string& said : {stack.err, plan.err}) {
-      CHECK(contains(said, "labels.sh before you deploy") == !label.empty());
+    for (const std::string& said : {stack.err, plan.err})
       CHECK(contains(said, "node label " + label) == !label.empty());
-    }
   }
 }
 

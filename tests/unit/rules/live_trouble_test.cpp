@@ -57,15 +57,12 @@ Json state_of(const Json& dump) {
   return Json::parse(run({"report", "-", "--format", "json"}, dump.dump()).out)["live"];
 }
 
-/// Returns the commands of the script that drift prints for a spec with the managers a, b and d, and the worker c.
+/// Returns the differences that drift finds for a spec with the managers a, b and d, and the worker c.
 std::string drift_plan(const Json& dump) {
   Json planned = {manager("a", 1), manager("b", 2), manager("d", 4), worker("c")};
   const cli::test::TemporaryFolder folder;
   const std::string spec = folder.write("cluster.toml", run({"import", "-"}, planned.dump()).out);
-  const std::string script = run({"drift", spec, "-", "--format", "sh"}, dump.dump()).out;
-  const std::size_t start = script.find("\nplan() {");
-  REQUIRE(start != std::string::npos);
-  return script.substr(start, script.find("\n}", start) - start);
+  return Json::parse(run({"drift", spec, "-", "--format", "json"}, dump.dump()).out)["differences"].dump();
 }
 
 void add_web(Json& dump, int replicas, const Json& more = Json::object()) {
@@ -157,14 +154,13 @@ TEST_CASE("unknown nodes mean a new leader, but one that is joining does not") {
 TEST_CASE("drift changes no role while the list of managers is misleading") {
   Json well = three();
   well.push_back(worker("d"));
-  CHECK(has(drift_plan(well), "\n  promote "));
-  CHECK(has(drift_plan(well), "\n  demote "));
+  const std::string command = R"("mend":"swarmplan migrate )";
+  CHECK(has(drift_plan(well), command));
   Json replaced = joined_again("c", "down", "reachable"), promoted = well, unknown = well;
   replaced.push_back(worker("d"));
   promoted[3]["Spec"]["Role"] = "manager";
   unknown[1]["Status"]["State"] = unknown[3]["Status"]["State"] = "unknown";
-  for (const Json& dump : {replaced, promoted, unknown})
-    for (const char* command : {"\n  promote", "\n  demote", "\n  remove"}) CHECK_FALSE(has(drift_plan(dump), command));
+  for (const Json& dump : {replaced, promoted, unknown}) CHECK_FALSE(has(drift_plan(dump), command));
   CHECK(has(drift_plan(replaced), "docker node demote idold"));
 }
 

@@ -17,6 +17,11 @@ namespace {
 
 constexpr std::size_t kShownAtMost = 12;  // of those that commands mend, and of those by hand
 
+std::string subject_of(const drift::Difference& difference) {
+  if (!difference.node.empty()) return difference.node;
+  return difference.service.empty() ? "the Swarm" : difference.service;
+}
+
 /// "w3: label zone is a, planned b"
 std::string difference_words(const drift::Difference& difference) {
   const std::string who = subject_of(difference);
@@ -37,19 +42,22 @@ std::string difference_words(const drift::Difference& difference) {
                      difference.live.value_or("missing"), difference.planned.value_or("none"));
 }
 
-/// Numbered, with the command below each.
+/// Numbered, with each command below the differences that it removes.
 report::Section difference_list(std::string title, const drift::Drift& drift, bool by_hand) {
+  std::vector<const drift::Difference*> listed;
+  for (const drift::Difference& difference : drift.differences)
+    if ((difference.mend.act == drift::Mend::Act::by_hand) == by_hand) listed.push_back(&difference);
   report::Section section{std::move(title), {}};
-  std::size_t count = 0;
-  for (const drift::Difference& difference : drift.differences) {
-    if ((difference.mend.act == drift::Mend::Act::by_hand) != by_hand || ++count > kShownAtMost) continue;
-    const std::string marker = by_hand ? "-" : fmt::format("{}.", count);
-    section.blocks.emplace_back(report::Paragraph{
-        difference_words(difference) + (by_hand ? "; " + difference.mend.words + "." : ""), "", marker, 0});
-    if (!by_hand) section.blocks.emplace_back(report::Command{drift::mend_text(difference), 0});
+  const std::size_t shown = std::min(listed.size(), kShownAtMost);
+  for (std::size_t i = 0; i < shown; ++i) {
+    const std::string& mend = listed[i]->mend.words;
+    section.blocks.emplace_back(report::Paragraph{difference_words(*listed[i]) + (by_hand ? "; " + mend + "." : ""), "",
+                                                  by_hand ? "-" : fmt::format("{}.", i + 1), 0});
+    if (!by_hand && (i + 1 == shown || listed[i + 1]->mend.words != mend))
+      section.blocks.emplace_back(report::Command{mend, 0});
   }
-  if (count > kShownAtMost)
-    section.blocks.emplace_back(report::plain(fmt::format("and {} more: --format json", count - kShownAtMost)));
+  if (listed.size() > shown)
+    section.blocks.emplace_back(report::plain(fmt::format("and {} more: --format json", listed.size() - shown)));
   return section;
 }
 
@@ -65,11 +73,6 @@ std::vector<std::string> down_nodes(const drift::Drift& drift) {
 }
 
 }  // namespace
-
-std::string subject_of(const drift::Difference& difference) {
-  if (!difference.node.empty()) return difference.node;
-  return difference.service.empty() ? "the Swarm" : difference.service;
-}
 
 /// `drift`: each difference with the command that mends it.
 Terminal emit_drift_text(const drift::Drift& drift, const Compared& compared, int columns) {
@@ -92,12 +95,7 @@ Terminal emit_drift_text(const drift::Drift& drift, const Compared& compared, in
                                     all == 0 ? " All settings that were compared are as planned." : ""))}});
   else if (all == 0)
     story.sections.push_back({"", {report::plain(fmt::format("The Swarm is set up as {} says.", compared.spec))}});
-  if (all > by_hand) {
-    report::Section section = difference_list("In this order, one at a time", drift, false);
-    section.blocks.emplace_back(report::plain("The same as a script that waits for the managers: --format sh"));
-    story.sections.push_back(std::move(section));
-  }
-  if (!drift.safer_order.empty()) story.sections.push_back({"", {report::plain(drift.safer_order)}});
+  if (all > by_hand) story.sections.push_back(difference_list("In this order", drift, false));
   if (by_hand > 0) story.sections.push_back(difference_list("By hand", drift, true));
   if (!drift.not_compared.empty())
     story.sections.push_back(
@@ -117,14 +115,13 @@ JsonText emit_drift_json(const drift::Drift& drift) {
     if (!difference.what.empty()) entry["what"] = difference.what;
     entry["planned"] = or_null(difference.planned);
     entry["live"] = or_null(difference.live);
-    entry["mend"] = drift::mend_text(difference);
+    entry["mend"] = difference.mend.words;
     entry["by_hand"] = difference.mend.act == drift::Mend::Act::by_hand;
     differences.push_back(std::move(entry));
   }
   Object json = {{"differences", differences}, {"not_compared", drift.not_compared}};
   if (const std::vector<std::string> down = down_nodes(drift); !down.empty()) json["down"] = down;
   if (!drift.no_quorum.empty()) json["no_quorum"] = drift.no_quorum;
-  if (!drift.safer_order.empty()) json["safer_order"] = drift.safer_order;
   return json_text(json) + "\n";
 }
 

@@ -95,6 +95,9 @@ Json differences(const Json& dump) {
   return found;
 }
 
+constexpr const char *kMigrate = "swarmplan migrate --apply", *kLabels = "swarmplan labels --apply",
+                     *kDeployWeb = "swarmplan deploy shop_web";
+
 struct Change {
   std::string what;
   std::function<void(Json&)> act;
@@ -124,26 +127,25 @@ TEST_CASE("each difference is found alone, with the command that mends it") {
   };
   const Change changes[] = {
       {"label changed", [](Json& dump) { named(dump, "id-fra-a-worker-1")["Spec"]["Labels"]["disk"] = "hdd"; },
-       label("fra-a-worker-1", "disk", "ssd", "hdd", "docker node update --label-add disk=ssd fra-a-worker-1")},
+       label("fra-a-worker-1", "disk", "ssd", "hdd", kLabels)},
       {"label gone", [](Json& dump) { named(dump, "id-fra-b-worker-2")["Spec"]["Labels"].erase("zone"); },
-       label("fra-b-worker-2", "zone", "fra.b", nullptr, "docker node update --label-add zone=fra.b fra-b-worker-2")},
+       label("fra-b-worker-2", "zone", "fra.b", nullptr, kLabels)},
       {"label too many", [](Json& dump) { named(dump, "id-fra-b-worker-2")["Spec"]["Labels"]["disk"] = "ssd"; },
-       label("fra-b-worker-2", "disk", nullptr, "ssd", "docker node update --label-rm disk fra-b-worker-2")},
+       label("fra-b-worker-2", "disk", nullptr, "ssd", kLabels)},
       {"demoted",
        [](Json& dump) {
          named(dump, "id-fra-b-manager-1")["Spec"]["Role"] = "worker";
          named(dump, "id-fra-b-manager-1").erase("ManagerStatus");
        },
-       node("role", "fra-b-manager-1", "manager", "worker", "docker node promote fra-b-manager-1")},
+       node("role", "fra-b-manager-1", "manager", "worker", kMigrate)},
       {"promoted",
        [](Json& dump) {
          named(dump, "id-fra-b-worker-1")["Spec"]["Role"] = "manager";
          named(dump, "id-fra-b-worker-1")["ManagerStatus"] = {{"Reachability", "reachable"}};
        },
-       node("role", "fra-b-worker-1", "worker", "manager", "docker node demote fra-b-worker-1")},
+       node("role", "fra-b-worker-1", "worker", "manager", kMigrate)},
       {"drained", [](Json& dump) { named(dump, "id-fra-b-worker-1")["Spec"]["Availability"] = "drain"; },
-       node("availability", "fra-b-worker-1", "active", "drain",
-            "docker node update --availability active fra-b-worker-1")},
+       node("availability", "fra-b-worker-1", "active", "drain", kMigrate)},
       {"old engine",
        [](Json& dump) { named(dump, "id-fra-b-worker-1")["Description"]["Engine"]["EngineVersion"] = "26.1.5+dfsg1"; },
        node("engine", "fra-b-worker-1", "28.3", "26.1.5+dfsg1", "upgrade Docker Engine to 28.3")},
@@ -158,41 +160,38 @@ TEST_CASE("each difference is found alone, with the command that mends it") {
                          {"Description", {{"Hostname", "x"}}},
                          {"Status", {{"State", "down"}}}});
        },
-       node("unknown", "x", nullptr, "worker, down", "docker node rm x")},
+       node("unknown", "x", nullptr, "worker, down", kMigrate)},
       {"a node less",
        [](Json& dump) {
          std::erase_if(dump.get_ref<Json::array_t&>(),
                        [](const Json& each) { return each["ID"] == "id-fra-b-worker-1"; });
        },
-       node("absent", "fra-b-worker-1", "worker", nullptr,
-            "join it: the script of `swarmplan bootstrap cluster.toml` does")},
+       node("absent", "fra-b-worker-1", "worker", nullptr, kMigrate)},
       {"a pool below its least size",
        [](Json& dump) {
          std::erase_if(dump.get_ref<Json::array_t&>(), [](const Json& each) { return each["ID"] == "id-scaled-1"; });
        },
        node("absent", "fra.c:worker", "1 at least", "0", "see why the pool is not scaled up")},
       {"scaled", [](Json& dump) { named(dump, "s-web")["Spec"]["Mode"]["Replicated"]["Replicas"] = 2; },
-       service("shop_web", "replicas", "4", "2", "docker service update --replicas 4 shop_web")},
+       service("shop_web", "replicas", "4", "2", kDeployWeb)},
       {"another image",
        [](Json& dump) { named(dump, "s-web")["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"] = "nginx:1.26"; },
-       service("shop_web", "image", "nginx:1.27", "nginx:1.26", "docker service update --image nginx:1.27 shop_web")},
+       service("shop_web", "image", "nginx:1.27", "nginx:1.26", kDeployWeb)},
       {"without its spread",
        [](Json& dump) { named(dump, "s-web")["Spec"]["TaskTemplate"]["Placement"].erase("Preferences"); },
-       service("shop_web", "spread", "node.labels.zone", "none",
-               "docker service update --placement-pref-add spread=node.labels.zone shop_web")},
+       service("shop_web", "spread", "node.labels.zone", "none", kDeployWeb)},
       {"a constraint more",
        [](Json& dump) {
          named(dump, "s-web")["Spec"]["TaskTemplate"]["Placement"]["Constraints"] = {"node.labels.role==worker",
                                                                                      "node.labels.a'b==$(x)"};
        },
        service("shop_web", "constraints", "node.labels.role == worker",
-               "node.labels.role==worker, node.labels.a'b==$(x)",
-               R"(docker service update --constraint-rm 'node.labels.a'\''b==$(x)' shop_web)")},
+               "node.labels.role==worker, node.labels.a'b==$(x)", kDeployWeb)},
       {"removed",
        [](Json& dump) {
          std::erase_if(dump.get_ref<Json::array_t&>(), [](const Json& each) { return each["ID"] == "s-web"; });
        },
-       service("shop_web", "", "4 replicas", nullptr, "deploy the stack: swarmplan stack cluster.toml prints it")},
+       service("shop_web", "", "4 replicas", nullptr, kDeployWeb)},
       {"a task where its service may not run",
        [](Json& dump) {
          dump.push_back({{"ID", "t"},
@@ -206,14 +205,14 @@ TEST_CASE("each difference is found alone, with the command that mends it") {
             {"service", "shop_db"},
             {"planned", nullptr},
             {"live", "1 task"},
-            {"mend", "docker service update --force shop_db"}}}};
+            {"mend", "unless it has local data there, replace its tasks: docker service update --force shop_db"}}}};
   for (const Change& change : changes) {
     CAPTURE(change.what);
     Json dump = swarm_of(spec);
     change.act(dump);
     Json found = differences(dump);
     for (Json& each : found) {
-      const bool command = each["mend"].get<std::string>().starts_with("docker ");
+      const bool command = each["mend"].get<std::string>().starts_with("swarmplan ");
       CHECK(each["by_hand"] == !command);
       each.erase("by_hand");
     }
@@ -221,7 +220,7 @@ TEST_CASE("each difference is found alone, with the command that mends it") {
   }
 }
 
-TEST_CASE("lost managers go first, then promotions, then demotions; nodes are drained after services changed") {
+TEST_CASE("the nodes come first, then their labels, then the services") {
   Json dump = swarm_of(spec);
   named(dump, "id-fra-a-manager-1")["Description"]["Hostname"] = "old";
   named(dump, "id-fra-a-manager-1")["ManagerStatus"]["Reachability"] = "unreachable";
@@ -233,13 +232,10 @@ TEST_CASE("lost managers go first, then promotions, then demotions; nodes are dr
   named(dump, "s-web")["Spec"]["Mode"]["Replicated"]["Replicas"] = 2;
   std::vector<std::string> mends;
   for (const Json& each : differences(dump)) mends.push_back(each["mend"]);
-  CHECK(mends == std::vector<std::string>{"docker node update --label-add zone=fra.b fra-b-worker-2",
-                                          "docker node demote old && docker node rm --force old",
-                                          "docker node promote fra-b-manager-1",
-                                          "docker service update --replicas 4 shop_web",
-                                          "docker node update --availability drain fra-b-manager-1",
-                                          "join it: the script of `swarmplan bootstrap cluster.toml` does",
-                                          "when fra-a-manager-1 votes as manager: docker node demote fra-b-worker-1"});
+  CHECK(mends == std::vector<std::string>{kMigrate, kMigrate, kMigrate, kMigrate, kMigrate, kLabels, kDeployWeb});
+  const std::string text = pipeline::find_drift({"cluster.toml", spec}, {"swarm.json", dump.dump()}, "text").content;
+  CHECK(text.find(kMigrate) != std::string::npos);
+  CHECK(text.find(kMigrate) == text.rfind(kMigrate));
 }
 
 std::vector<std::string> mends_of(const Json& dump) {
@@ -248,7 +244,7 @@ std::vector<std::string> mends_of(const Json& dump) {
   return mends;
 }
 
-TEST_CASE("a constraint that a new label or role breaks goes before it, and the new constraint comes after it") {
+TEST_CASE("a constraint that a new label or role breaks is one difference, which comes after them") {
   Json dump = swarm_of(spec);
   for (const char* node : {"id-fra-a-worker-1", "id-fra-a-worker-2"})
     named(dump, node)["Spec"]["Labels"]["disk"] = "flash";
@@ -256,29 +252,43 @@ TEST_CASE("a constraint that a new label or role breaks goes before it, and the 
   Json& constraints = named(dump, "s-db")["Spec"]["TaskTemplate"]["Placement"]["Constraints"];
   constraints = {"node.labels.role == worker", "node.labels.disk == flash", "node.role != worker",
                  "node.ip != 10.1.1.1"};
-  CHECK(mends_of(dump) ==
-        std::vector<std::string>{"docker service update --constraint-rm 'node.labels.disk == flash' --constraint-rm "
-                                 "'node.role != worker' shop_db",
-                                 "docker node update --label-add disk=ssd fra-a-worker-1",
-                                 "docker node update --label-add disk=ssd fra-a-worker-2",
-                                 "docker node demote fra-b-worker-1",
-                                 "docker service update --constraint-rm 'node.ip != 10.1.1.1' --constraint-add "
-                                 "'node.labels.disk == ssd' shop_db"});
+  CHECK(mends_of(dump) == std::vector<std::string>{kMigrate, kLabels, kLabels, "swarmplan deploy shop_db"});
+}
+
+TEST_CASE("the commands name the spec and the context that were compared") {
+  Json dump = swarm_of(spec);
+  named(dump, "id-fra-b-worker-2")["Spec"]["Labels"].erase("zone");
+  named(dump, "s-web")["Spec"]["Mode"]["Replicated"]["Replicas"] = 2;
+  const Json found =
+      Json::parse(pipeline::find_drift({"my env.toml", spec}, {"swarm", dump.dump()}, "json", {}, 80, "prod")
+                      .content)["differences"];
+  REQUIRE(found.size() == 2);
+  CHECK(found[0]["mend"] == "swarmplan labels 'my env.toml' --context prod --apply");
+  CHECK(found[1]["mend"] == "swarmplan deploy 'my env.toml' --context prod shop_web");
+}
+
+TEST_CASE("a service that no stack has deployed is not left to a deploy, which would create a second one") {
+  Json dump = swarm_of(spec);
+  Json& web = named(dump, "s-web")["Spec"];
+  web["Name"] = "web";
+  web.erase("Labels");
+  web["Mode"]["Replicated"]["Replicas"] = 2;
+  CHECK(mends_of(dump) == std::vector<std::string>{"no stack of cluster.toml has deployed it, so use docker service "
+                                                   "update, or correct the spec"});
 }
 
 TEST_CASE("a worker that was promoted for a lost manager is demoted only when the planned manager votes") {
   Json dump = swarm_of(spec);
   named(dump, "id-fra-b-worker-1")["Spec"]["Role"] = "manager";
   named(dump, "id-fra-b-worker-1")["ManagerStatus"] = {{"Reachability", "reachable"}};
-  CHECK(mends_of(dump) == std::vector<std::string>{"docker node demote fra-b-worker-1"});
+  CHECK(mends_of(dump) == std::vector<std::string>{kMigrate});
   Json down = dump;
   named(down, "id-fra-a-manager-1")["ManagerStatus"]["Reachability"] = "unreachable";
-  const std::string later = "when fra-a-manager-1 votes as manager: docker node demote fra-b-worker-1";
+  const std::string later = "when fra-a-manager-1 votes as manager: swarmplan migrate --apply";
   CHECK(mends_of(down) == std::vector<std::string>{later});
   for (std::size_t i = 0; i < dump.size(); ++i)
     if (dump[i]["ID"] == "id-fra-a-manager-1") dump.erase(i--);
-  CHECK(mends_of(dump) ==
-        std::vector<std::string>{"join it: the script of `swarmplan bootstrap cluster.toml` does", later});
+  CHECK(mends_of(dump) == std::vector<std::string>{kMigrate, kMigrate});  // It joins the manager first.
 }
 
 TEST_CASE("an autolocked Swarm differs from a spec without autolock") {
@@ -289,7 +299,7 @@ TEST_CASE("an autolocked Swarm differs from a spec without autolock") {
   CHECK(mends_of(dump) == std::vector<std::string>{"docker swarm update --autolock=false"});
 }
 
-TEST_CASE("a manager that the spec does not know is demoted before it leaves") {
+TEST_CASE("a manager that the spec does not know may be wanted") {
   Json dump = swarm_of(spec);
   dump.push_back({{"ID", "id-x"},
                   {"Spec", {{"Role", "manager"}}},
@@ -297,8 +307,7 @@ TEST_CASE("a manager that the spec does not know is demoted before it leaves") {
                   {"Status", {{"State", "ready"}}},
                   {"ManagerStatus", {{"Reachability", "reachable"}}}});
   CHECK(mends_of(dump) ==
-        std::vector<std::string>{"add it to cluster.toml, or first docker node demote x, then drain it "
-                                 "and let it leave the Swarm"});
+        std::vector<std::string>{"add it to cluster.toml, or take it out: swarmplan migrate --apply"});
 }
 
 TEST_CASE("without a quorum the answer begins with that") {
@@ -319,7 +328,8 @@ TEST_CASE("of two nodes with one host name the one that is up is meant, and the 
   dump.insert(dump.begin(), left);
   const Json found = differences(dump);
   REQUIRE(found.size() == 1);
-  CHECK(found[0]["mend"] == "docker node rm gone");
+  CHECK(found[0]["node"] == "gone");
+  CHECK(found[0]["mend"] == kMigrate);
 }
 
 TEST_CASE("what is no spec, and what is no dump, is refused") {

@@ -1,6 +1,5 @@
 // A stack that runs is written back as a file, which does not differ from it. Then the running service is changed in
-// one setting after the other: each change is found, alone, with the options that mend it.
-// tests/engines/swarm/snapshot_on_engines runs such options.
+// one setting after the other: each change is found, alone.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -80,12 +79,7 @@ Asked written_back() {
   return asked;
 }
 
-/// The service has a local volume, so its update is left to the operator.
-std::string left_to_operator(const std::string& options) {
-  return "it has local data, and an update may start it without that data. Run swarmplan deploy, which checks "
-         "this first. Without that check: docker service update " +
-         options + " shop_api";
-}
+constexpr const char* kDeploy = "swarmplan deploy shop_api";
 
 Json& service_in(Json& dump) { return dump.back()["Spec"]; }
 Json& container_in(Json& dump) { return service_in(dump)["TaskTemplate"]["ContainerSpec"]; }
@@ -94,91 +88,72 @@ TEST_CASE("a stack that was written back from a Swarm does not differ from it") 
   CHECK(differences(written_back(), Json::parse(swarm)) == Json::array());
 }
 
-TEST_CASE("each setting that differs is found alone, with the options that mend it") {
+TEST_CASE("each setting that differs is found alone") {
   struct Change {
     const char* what;
     std::function<void(Json&)> act;
-    const char* mend;
   };
   const Change changes[] = {
-      {"entrypoint", [](Json& dump) { container_in(dump).erase("Command"); }, "--entrypoint 'sh -c'"},
-      {"command", [](Json& dump) { container_in(dump)["Args"] = {"true"}; },
-       R"(--args ''\''echo $HOME; exec app '\''\'\'''\''it'\''\'\'''\'''\''\'\'''\''s'\''\'\'''\'''\''')"},
-      {"environment PRICE", [](Json& dump) { container_in(dump)["Env"][1] = "PRICE=6"; }, "--env-add 'PRICE=5$'"},
+      {"entrypoint", [](Json& dump) { container_in(dump).erase("Command"); }},
+      {"command", [](Json& dump) { container_in(dump)["Args"] = {"true"}; }},
+      {"environment PRICE", [](Json& dump) { container_in(dump)["Env"][1] = "PRICE=6"; }},
       {"environment EMPTY",
        [](Json& dump) {
          container_in(dump)["Env"] = {"PRICE=5$", "PASSWORD"};
-       },
-       "--env-add EMPTY="},
-      {"environment NEW", [](Json& dump) { container_in(dump)["Env"].push_back("NEW=1"); }, "--env-rm NEW"},
-      {"mount /d", [](Json& dump) { container_in(dump)["Mounts"][0]["Source"] = "old"; },
-       "--mount-add type=volume,source=shop_data,target=/d,volume-label=com.docker.stack.namespace=shop"},
-      {"mount /etc/app", [](Json& dump) { container_in(dump)["Mounts"][1]["ReadOnly"] = false; },
-       "--mount-add type=bind,source=/etc/app,target=/etc/app,readonly"},
+       }},
+      {"environment NEW", [](Json& dump) { container_in(dump)["Env"].push_back("NEW=1"); }},
+      {"mount /d", [](Json& dump) { container_in(dump)["Mounts"][0]["Source"] = "old"; }},
+      {"mount /etc/app", [](Json& dump) { container_in(dump)["Mounts"][1]["ReadOnly"] = false; }},
       {"mount /x",
        [](Json& dump) {
          container_in(dump)["Mounts"].push_back({{"Type", "tmpfs"}, {"Target", "/x"}});
-       },
-       "--mount-rm /x"},
-      {"secret key", [](Json& dump) { container_in(dump)["Secrets"][0]["File"]["Mode"] = 292; },
-       "--secret-rm key --secret-add source=key,target=/key,uid=0,gid=0,mode=0400"},
-      {"label tier", [](Json& dump) { service_in(dump)["Labels"].erase("tier"); }, "--label-add tier=front"},
-      {"container label kind", [](Json& dump) { container_in(dump)["Labels"]["kind"] = "b"; },
-       "--container-label-add 'kind=a b'"},
-      {"network proxy", [](Json& dump) { service_in(dump)["TaskTemplate"]["Networks"].erase(1); },
-       "--network-add name=proxy,alias=api"},
+       }},
+      {"secret key", [](Json& dump) { container_in(dump)["Secrets"][0]["File"]["Mode"] = 292; }},
+      {"label tier", [](Json& dump) { service_in(dump)["Labels"].erase("tier"); }},
+      {"container label kind", [](Json& dump) { container_in(dump)["Labels"]["kind"] = "b"; }},
+      {"network proxy", [](Json& dump) { service_in(dump)["TaskTemplate"]["Networks"].erase(1); }},
       {"limits",
        [](Json& dump) {
          service_in(dump)["TaskTemplate"]["Resources"]["Limits"] = {{"Pids", 9}};
-       },
-       "--limit-cpu 1.5 --limit-memory 100M --limit-pids 0"},
-      {"reservations", [](Json& dump) { service_in(dump)["TaskTemplate"]["Resources"].erase("Reservations"); },
-       "--reserve-memory 8M"},
-      {"test of the health check", [](Json& dump) { container_in(dump)["Healthcheck"]["Test"] = {"NONE"}; },
-       "--health-cmd 'curl $HOST'"},
+       }},
+      {"reservations", [](Json& dump) { service_in(dump)["TaskTemplate"]["Resources"].erase("Reservations"); }},
+      {"test of the health check", [](Json& dump) { container_in(dump)["Healthcheck"]["Test"] = {"NONE"}; }},
       {"health check",
        [](Json& dump) {
          container_in(dump)["Healthcheck"].erase("Interval");
          container_in(dump)["Healthcheck"]["Timeout"] = 1000000;
-       },
-       "--health-interval 90s --health-timeout 0s"},
-      {"restart policy", [](Json& dump) { service_in(dump)["TaskTemplate"].erase("RestartPolicy"); },
-       "--restart-condition on-failure --restart-delay 2s --restart-max-attempts 3 --restart-window 60s"},
+       }},
+      {"restart policy", [](Json& dump) { service_in(dump)["TaskTemplate"].erase("RestartPolicy"); }},
       {"update policy",
        [](Json& dump) {
          service_in(dump)["UpdateConfig"]["MaxFailureRatio"] = 0.5;
          service_in(dump)["UpdateConfig"]["Order"] = "stop-first";
-       },
-       "--update-max-failure-ratio 0.25 --update-order start-first"},
+       }},
       {"logging",
        [](Json& dump) {
          service_in(dump)["TaskTemplate"]["LogDriver"]["Options"] = {{"max-size", "2m"}};
-       },
-       "--log-driver json-file --log-opt max-size=1m"},
-      {"hostname", [](Json& dump) { container_in(dump).erase("Hostname"); }, "--hostname 'api-{{.Task.Slot}}'"},
-      {"stop_grace_period", [](Json& dump) { container_in(dump).erase("StopGracePeriod"); }, "--stop-grace-period 60s"},
-      {"init", [](Json& dump) { container_in(dump)["Init"] = false; }, "--init=true"},
-      {"read_only", [](Json& dump) { container_in(dump)["ReadOnly"] = true; }, "--read-only=false"},
-      {"ports", [](Json& dump) { service_in(dump)["EndpointSpec"]["Ports"][0]["PublishedPort"] = 8081; },
-       "--publish-rm target=80 --publish-add published=8080,target=80"},
-      {"ports", [](Json& dump) { service_in(dump)["EndpointSpec"]["Ports"].erase(1); },
-       "--publish-add published=53,target=53,protocol=udp,mode=host"},
+       }},
+      {"hostname", [](Json& dump) { container_in(dump).erase("Hostname"); }},
+      {"stop_grace_period", [](Json& dump) { container_in(dump).erase("StopGracePeriod"); }},
+      {"init", [](Json& dump) { container_in(dump)["Init"] = false; }},
+      {"read_only", [](Json& dump) { container_in(dump)["ReadOnly"] = true; }},
+      {"ports", [](Json& dump) { service_in(dump)["EndpointSpec"]["Ports"][0]["PublishedPort"] = 8081; }},
+      {"ports", [](Json& dump) { service_in(dump)["EndpointSpec"]["Ports"].erase(1); }},
   };
   const Asked asked = written_back();
   for (const Change& change : changes) {
     CAPTURE(change.what);
-    CAPTURE(change.mend);
     Json dump = Json::parse(swarm);
     change.act(dump);
     const Json found = differences(asked, dump);
     CAPTURE(found.dump());
     REQUIRE(found.size() == 1);
     CHECK(found[0]["what"] == change.what);
-    CHECK(found[0]["mend"] == left_to_operator(change.mend));
+    CHECK(found[0]["mend"] == kDeploy);
   }
 }
 
-TEST_CASE("settings that no option of docker service update replaces are mended by a deploy") {
+TEST_CASE("each list of plain settings that differs is found alone") {
   const std::pair<const char*, std::function<void(Json&)>> changes[] = {
       {"cap_add", [](Json& container) { container.erase("CapabilityAdd"); }},
       {"dns", [](Json& container) { container["DNSConfig"]["Nameservers"] = {"9.9.9.9"}; }},
@@ -195,7 +170,7 @@ TEST_CASE("settings that no option of docker service update replaces are mended 
     CAPTURE(found.dump());
     REQUIRE(found.size() == 1);
     CHECK(found[0]["what"] == what);
-    CHECK(found[0]["by_hand"] == true);
+    CHECK(found[0]["mend"] == kDeploy);
   }
 }
 
@@ -215,32 +190,32 @@ TEST_CASE("where a compose file says nothing of updates, Swarm's defaults and th
                {{"Parallelism", 1}, {"FailureAction", "pause"}, {"Monitor", 30000000000}}) == Json::array());
   const Json found = policy({{"Parallelism", 5}}, none);
   REQUIRE(found.size() == 1);
-  CHECK(found[0]["mend"] == left_to_operator("--update-parallelism 1"));
+  CHECK(found[0]["planned"] == "parallelism 1");
 }
 
-TEST_CASE("a stack whose services have more than the spec says is not deployed from the spec") {
+TEST_CASE("a service that has more than the spec says is not deployed from the spec") {
   Asked asked;
   asked.spec += "[services.api]\nimage = \"api:1\"\nreplicas = 3\n[services.new]\nimage = \"new:1\"\nreplicas = 1\n";
   const Json found = differences(asked, Json::parse(swarm));
   const auto absent = std::ranges::find(found, "shop_new", [](const Json& each) { return each["service"]; });
   REQUIRE(absent != found.end());
-  const std::string mend = (*absent)["mend"];
+  CHECK((*absent)["mend"] == "swarmplan deploy shop_new");
+  REQUIRE(found.back()["service"] == "shop_api");
+  const std::string mend = found.back()["mend"];
   CAPTURE(mend);
-  CHECK(
-      mend.starts_with("make the change in the stack as it runs, which swarmplan stack --from-live shop prints, and "
-                       "deploy that: the stack of cluster.toml would take the "));
-  for (const char* part : {"command", "environment", "mounts", "secrets", " more from shop_api"})
+  for (const char* part : {"a deploy would remove its ", "command", "environment", "mounts",
+                           " more, which cluster.toml omits", "swarmplan stack --from-live shop"})
     CHECK_MESSAGE(mend.find(part) != std::string::npos, part);
 }
 
-TEST_CASE("a service of which one part needs a deploy is left to the deploy") {
+TEST_CASE("all differences of a service have the same deploy") {
   Json dump = Json::parse(swarm);
   service_in(dump)["TaskTemplate"]["Networks"] = {{{"Target", "net3"}}};
   dump[2] = {{"Name", "old"}, {"Id", "net3"}, {"Driver", "overlay"}, {"IPAM", Json::object()}};  // in place of proxy
   const Json found = differences(written_back(), dump);
   CAPTURE(found.dump());
   REQUIRE(found.size() == 3);
-  for (const Json& each : found) CHECK(each["mend"] == "deploy the stack: swarmplan stack cluster.toml prints it");
+  for (const Json& each : found) CHECK(each["mend"] == kDeploy);
 }
 
 TEST_CASE("a service in the spec is compared in what the spec says, and in its ports and reservations") {
@@ -260,15 +235,32 @@ ports = ["8080:80", { target = 53, published = 53, protocol = "udp", mode = "hos
   const Json found = differences(asked, dump);
   CAPTURE(found.dump());
   REQUIRE(found.size() == 2);
-  CHECK(found[0]["mend"] == left_to_operator("--env-add PRICE=7"));
-  CHECK(found[1]["mend"] == left_to_operator("--limit-cpu 1"));
+  CHECK(found[0]["what"] == "environment PRICE");
+  CHECK(found[1]["planned"] == "cpu 1");
   asked.spec.erase(asked.spec.find("ports ="));
   const Json without = differences(asked, dump);
   REQUIRE(without.size() == 1);
   CHECK(without[0]["by_hand"] == true);
-  CHECK(without[0]["mend"] ==
-        "add them to cluster.toml, or remove them: docker service update --publish-rm "
-        "target=53,protocol=udp,mode=host --publish-rm target=80 shop_api");
+  CHECK(without[0]["what"] == "ports");
+  CHECK(without[0]["mend"].get<std::string>().starts_with("a deploy would remove its "));
+}
+
+TEST_CASE("no command is proposed that would run a finished job again") {
+  for (const char* mode :
+       {R"({"ReplicatedJob": {"MaxConcurrent": 1, "TotalCompletions": 1}})", R"({"Replicated": {"Replicas": 1}})"}) {
+    Asked asked;
+    asked.spec += "[stacks.shop]\nfiles = \"shop.yml\"\n";
+    Json dump = Json::parse(swarm);
+    service_in(dump)["Mode"] = Json::parse(mode);
+    service_in(dump)["Labels"]["swarmplan.once"] = "true";
+    asked.stack = "services: {api: {image: 'api:0', deploy: {mode: replicated-job}}}\n";
+    const Json found = differences(asked, dump);
+    CHECK(std::ranges::count(found, "image", [](const Json& each) { return each["what"]; }) == 1);
+    for (const Json& each : found) {
+      CHECK(each["by_hand"] == true);
+      CHECK(each["mend"] == "it runs once, and any change runs it again. After a rollback, leave it as it is");
+    }
+  }
 }
 
 }  // namespace

@@ -219,18 +219,17 @@ TEST_CASE("machines that get another size are named, with the steps to resize on
   CHECK_FALSE(says(running.dump(), sized("8GiB"), "SIZES CHANGE:"));
 }
 
-TEST_CASE("drift changes roles in the order of the same search, and points to migrate for more") {
+TEST_CASE("drift leaves the roles and their order to migrate") {
   const auto drift = [](const std::string& planned, const std::string& running) {
     return pipeline::find_drift({"new", planned}, {"old", running}, "json");
   };
-  const Json json = Json::parse(drift(spec("a1* a2* a3* b1* b2* c1* c2*"), dump("a1* a2* a3 b1* b2* c1* c2")).content);
-  Lines roles;
-  for (const Json& difference : json["differences"])
-    if (difference["kind"] == "role") roles.push_back(difference["mend"]);
-  CHECK(roles == Lines{"docker node promote c2", "docker node promote a3"});
-  CHECK_FALSE(json.contains("safer_order"));
-  CHECK(Json::parse(drift(spec("a1 a2* a3* b1* b2* c1* c2"), dump("a1* a2* a3 b1* b2* c1* c2")).content)
-            .contains("safer_order"));
+  for (const char* planned : {"a1* a2* a3* b1* b2* c1* c2*", "a1 a2* a3* b1* b2* c1* c2"}) {
+    const Json json = Json::parse(drift(spec(planned), dump("a1* a2* a3 b1* b2* c1* c2")).content);
+    Lines roles;
+    for (const Json& difference : json["differences"])
+      if (difference["kind"] == "role") roles.push_back(difference["mend"]);
+    CHECK(roles == Lines(2, "swarmplan migrate ./new --apply"));
+  }
   CHECK(drift(spec("a1* b1*"), spec("a1*")).findings.at(0).help.ends_with("swarmplan migrate old new"));
 }
 

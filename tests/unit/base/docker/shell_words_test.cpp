@@ -1,8 +1,6 @@
-#include "planner/base/docker/short_syntax.hpp"
-
 #include <doctest/doctest.h>
 
-#include "planner/base/docker/csv_options.hpp"
+#include "planner/base/docker/short_syntax.hpp"
 #include "planner/base/text/shell_word.hpp"
 
 namespace planner::test::shell_words_test {
@@ -23,12 +21,6 @@ TEST_CASE("words that were quoted for a shell come back") {
   std::string line;
   for (const std::string& word : words) line += text::shell_word(word) + " ";
   CHECK(docker::split_words(line) == words);
-}
-
-TEST_CASE("parts of an option with a comma or a quote are in quotes") {
-  const std::vector<std::pair<std::string, std::string>> parts{
-      {"type", "bind"}, {"source", "/a,b"}, {"", "none"}, {"readonly", ""}, {"target", "/say \"x\""}};
-  CHECK(docker::csv_options(parts) == "type=bind,\"source=/a,b\",readonly,\"target=/say \"\"x\"\"\"");
 }
 
 }  // namespace

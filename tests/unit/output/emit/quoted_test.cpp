@@ -59,14 +59,13 @@ constexpr bool quotes(Text (*)(Arguments...)) {
 }
 static_assert(quotes(dns::answers_text) && quotes(dns::answers_json) && quotes(diagram::draw_svg) &&
               quotes(diagram::draw_dot) && quotes(diagram::draw_mermaid) && quotes(report::emit_drift_text) &&
-              quotes(report::emit_drift_json) && quotes(scripts::emit_drift_script) &&
-              quotes(report::emit_rebalance_text) && quotes(report::emit_rebalance_script) &&
-              quotes(findings::emit_lint_text) && quotes(findings::emit_findings_text) &&
-              quotes(findings::emit_lint_json) && quotes(drills::emit_rehearsal_json) &&
-              quotes(drills::emit_rehearsal_junit) && quotes(drills::emit_network_rehearsal_json) &&
-              quotes(drills::emit_network_rehearsal_junit) && quotes(report::emit_simulation_json) &&
-              quotes(report::story_markdown) && quotes(terminal_lines) && quotes(live::import_spec) &&
-              quotes(lint::findings_as_text));
+              quotes(report::emit_drift_json) && quotes(report::emit_rebalance_text) &&
+              quotes(report::emit_rebalance_script) && quotes(findings::emit_lint_text) &&
+              quotes(findings::emit_findings_text) && quotes(findings::emit_lint_json) &&
+              quotes(drills::emit_rehearsal_json) && quotes(drills::emit_rehearsal_junit) &&
+              quotes(drills::emit_network_rehearsal_json) && quotes(drills::emit_network_rehearsal_junit) &&
+              quotes(report::emit_simulation_json) && quotes(report::story_markdown) && quotes(terminal_lines) &&
+              quotes(live::import_spec) && quotes(lint::findings_as_text));
 static_assert(are_closed<decltype(report::Snapshot::text)>);
 
 }  // namespace
