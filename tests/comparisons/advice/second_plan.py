@@ -65,7 +65,7 @@ class Changes(InOwnFolder):
     def test_machines_that_go_change_their_role_or_their_size(self):
         plan(pools())
         self.assertNotIn("migrate", said(pools(more=", { count = 30 }")))
-        self.assertIn("take it out of the Swarm: swarmplan migrate --live cluster.toml", said(pools()))
+        self.assertIn("take it out of the Swarm: swarmplan migrate cluster.toml --apply", said(pools()))
         self.assertIn("The size of fra-a-worker-3 changes", said(pools().replace("64GiB", "32GiB")))
         other_arch = said(pools().replace('"64GiB"', '"32GiB", arch = "arm64"'))
         self.assertIn("gets the arch arm64", other_arch)

@@ -212,7 +212,7 @@ class Plans(InOwnFolder):
         for words in ("labels", "bootstrap", "machines", "diagram", "suggest", "report --format html",
                       "migrate cluster.toml cluster.toml", "simulate --fail fra.b"):
             self.assertTrue(swarmplan(*words.split()).stdout)
-        self.assertRegex(swarmplan("maintain", "--format", "sh").stdout, rb"[ ']login_db\b")
+        self.assertRegex(swarmplan("maintain").stdout, rb"\slogin_db\b")
 
     def test_mistakes_in_the_section(self):
         stack_file("a/stack.yml", web={"image": "a:1"})

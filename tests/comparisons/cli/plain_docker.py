@@ -140,16 +140,13 @@ class Plans(InFolder):
             swarmplan("plan", str(TOP / spec), "-o", str(number))
             for script in set(Path(str(number)).glob("*.sh")) - {Path(str(number), "deploy.sh")}:
                 scripts.setdefault(script.name, []).append(script.read_text())
-        Path("stack.yml").write_text("services: {web: {image: 'a:1', deploy: {replicas: 2}}}\n")
         dump = str(sorted((TOP / "tests/data/golden/live").glob("*.json"))[0])
-        for head, stacks in [("", []), (f"cluster.swarm_id = '{'a' * 25}'\nnetwork.ssh_user = 'ops'\n", ["stack.yml"])]:
+        for head in ["", f"cluster.swarm_id = '{'a' * 25}'\nnetwork.ssh_user = 'ops'\n"]:
             Path("old.toml").write_text(head + THREE)
-            Path("new.toml").write_text(head + THREE.replace("2", "3"))
-            for words in (["maintain", "old.toml", *stacks], ["migrate", "old.toml", "new.toml"],
-                          ["drift", "old.toml", dump]):
-                printed = subprocess.run([SWARMPLAN, *words, "--format", "sh"], capture_output=True, text=True)
-                scripts.setdefault(words[0], []).append(printed.stdout)
-        self.assertEqual(len(scripts), 9)
+            printed = subprocess.run([SWARMPLAN, "drift", "old.toml", dump, "--format", "sh"], capture_output=True,
+                                     text=True)
+            scripts.setdefault("drift", []).append(printed.stdout)
+        self.assertEqual(len(scripts), 7)
         for name, texts in scripts.items():
             with self.subTest(name):
                 self.assertEqual({text.count(END_OF_PLAN) for text in texts}, {1})

@@ -14,6 +14,8 @@ CORRECTED = [line for line in Path(__file__).with_name("corrected.txt").read_tex
              if line and not line.startswith("#")]
 NEW_CODES = dict(line.rsplit(": exit ", 1) for line in CORRECTED if " $ " in line and ": exit " in line)
 EMPTY_LISTS = dict(line.rsplit(": empty ", 1) for line in CORRECTED if " $ " in line and ": empty " in line)
+LOST_FORMATS = dict(line.rsplit(": no format ", 1) for line in CORRECTED if " $ " in line and ": no format " in line)
+NEW_LINES = dict(line.rsplit(": becomes ", 1) for line in CORRECTED if " $ " in line and ": becomes " in line)
 
 
 def is_corrected(subject, word):
@@ -64,6 +66,9 @@ def main():
                     promised = {**({} if code == "2" else promised), "exit": {code}}
                 if subject := EMPTY_LISTS.get(f"{promises.parent.name} $ {line}"):
                     del promised[subject]
+                if lost := LOST_FORMATS.get(f"{promises.parent.name} $ {line}"):
+                    promised["--format"].remove(lost)
+                line = NEW_LINES.get(f"{promises.parent.name} $ {line}", line)
                 broken = []
                 if step := steps.pop(line, None):
                     broken = missed_stop(binary, step, folder)

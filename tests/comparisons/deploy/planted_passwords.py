@@ -51,7 +51,7 @@ def reading_commands(*inputs):
     return [[*LINT, "--format=text", *inputs], ["lint", "--select", "all", "--write-baseline", "out/known", *inputs],
             ["report", "--details", *inputs], *in_formats("text json markdown html", "report", *inputs),
             *in_formats("text json markdown", "simulate", "--max", "node", *inputs),
-            *in_formats("svg mermaid dot", "diagram", *inputs), *in_formats("text json sh", "maintain", *inputs),
+            *in_formats("svg mermaid dot", "diagram", *inputs), *in_formats("text json", "maintain", *inputs),
             *in_formats("text json", "suggest", *inputs)]
 
 
@@ -176,7 +176,7 @@ class InSwarm(Planted):
         self.save_snapshot("--env")
         self.assertNotIn(MASK, read("swarm.json"))
         self.assert_clean([*reading_commands("swarm.json"), ["import", "swarm.json"], ["rebalance", "swarm.json"],
-                           *in_formats("text json sh", "migrate", "swarm.json", "cluster.toml")])
+                           *in_formats("text json", "migrate", "swarm.json", "cluster.toml")])
         with_values = swarmplan("report", "--details", "swarm.json")
         self.save_snapshot()
         self.assertIn(f'["redis-server","--requirepass","{MASK}","--appendonly","yes"]', read("swarm.json"))

@@ -43,13 +43,10 @@ class Portable(InProject):
         """Writes a script of each kind that needs bash."""
         swarmplan("plan", str(TOP / "examples/edge/network.toml"), "-o", "plan")
         write("old.toml", LAYOUT)
-        write("new.toml", LAYOUT.replace("workers = 1", "workers = 2"))
         snapshot = str(TOP / "tests/data/docker_output/28.5/pretty.txt")
-        for command, *inputs in ["maintain", "old.toml"], ["migrate", "old.toml", "new.toml"], \
-                ["drift", "old.toml", snapshot]:
-            write(f"plan/{command}.sh", run([SWARMPLAN, command, *inputs, "--format", "sh"]).stdout)
+        write("plan/drift.sh", run([SWARMPLAN, "drift", "old.toml", snapshot, "--format", "sh"]).stdout)
         scripts = sorted(set(glob.glob("plan/*.sh")) - {"plan/deploy.sh"})
-        self.assertEqual([read(each).partition("\n")[0] for each in scripts], ["#!/usr/bin/env bash"] * 9)
+        self.assertEqual([read(each).partition("\n")[0] for each in scripts], ["#!/usr/bin/env bash"] * 7)
         return scripts
 
     def test_another_shell_names_the_bash_to_install_and_does_nothing_else(self):
