@@ -27,7 +27,7 @@ constexpr ExitCodeDescription kExitCodes[] = {
      "a finding at or above --fail-on; simulate: the managers or a data quorum lose their quorum, a component of the "
      "application may stop, the result is unknown, or a goal is missed; "
      "rehearse: a prediction was wrong, or the application did not start; "
-     "migrate: a step had to be left out; "
+     "migrate, maintain: a step was left out, or --apply has stopped; "
      "report --against: something got worse; "
      "drift: there is a difference; dns: no load balancer is left; --check, and --diff except in plan: a file would "
      "change"},

@@ -67,7 +67,7 @@ class Notes {
     const std::vector<std::string> lost = names_of(migration_.stages.back().members.lost);
     add(lost,
         "No role has to change, but the Swarm cannot reach {}. Start each such manager. If one is permanently lost, "
-        "run `docker node demote` and `docker node rm` for it, and plan again from a new snapshot.");
+        "run `docker node demote` and `docker node rm` for it. Then run migrate again, on the running Swarm.");
     const auto leader = std::ranges::find_if(migration_.steps, [&](const MigrationStep& step) {
       return step.action == Action::demote && migration_.all.machines[step.host].leader;
     });
@@ -97,9 +97,9 @@ class Notes {
       if (service.starts_first) unchecked.push_back(name);
     }
     add(limited,
-        "A drain counts as a restart, and the restart policy of {} limits restarts. --apply would move the tasks "
-        "by a forced update instead, but stops there without a health check or an update delay. Add one of them "
-        "first, or pass --allow update:SERVICE.");
+        "A drain counts as a restart, and the restart policy of {} limits restarts. --apply can move the tasks by a "
+        "forced update instead, but that needs a health check or an update delay. Add one of them first, or pass "
+        "--allow update:SERVICE.");
     add(unchecked,
         "With a health check, --apply would move {} without a gap. If the image has one, pass --allow "
         "update:SERVICE.");
@@ -162,7 +162,7 @@ class Notes {
           "0.3.0 and earlier closes it: if you use that, plan again and run the new one.");
     if (!known && (has(Action::drain) || has(Action::demote) || has(Action::promote)))
       notes.emplace_back(
-          "Neither layout lists services, so the plan does not judge them. --apply judges those that run.");
+          "Neither layout lists services, so these steps do not consider them. --apply checks those that run.");
     if (!to_.cluster.services.empty() && known && to_.dump == nullptr && !migration_.steps.empty())
       notes.push_back(
           fmt::format("The steps change nodes only, and Swarm moves no task to a new node by itself. Afterwards deploy "

@@ -160,7 +160,7 @@ std::vector<std::string> machine_advice(const SettingsByName& before, const Sett
       one_goes = true;
     else if (!name.starts_with("pool ") && is_resized(settings, after.at(name)))
       resized.push_back(name);
-  const std::string migrate = "\n  swarmplan migrate --live " + text::shell_word(spec);
+  const std::string migrate = "\n  swarmplan migrate " + text::shell_word(spec) + " --apply";
   const auto is_replaced_placeholder = [&](const auto& machine) {
     return model::is_placeholder_host(machine.first) && !after.contains(machine.first);
   };
@@ -168,7 +168,7 @@ std::vector<std::string> machine_advice(const SettingsByName& before, const Sett
   if (one_goes)
     advice.push_back("Before you or Terraform destroy a machine, take it out of the Swarm:" + migrate);
   else if (managers_in(before) != managers_in(after))
-    advice.push_back("The managers change. If the Swarm runs already, this prints the safe order:" + migrate);
+    advice.push_back("The managers change. If the Swarm runs already, this changes them in a safe order:" + migrate);
   std::ranges::sort(resized, text::natural_less);
   if (!resized.empty() && renumbering_words(before, after).empty())
     advice.push_back(migration::how_to_resize(resized, spec));

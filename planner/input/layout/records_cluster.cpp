@@ -36,8 +36,8 @@ const Field kClusterFields[] = {
     field<&ClusterSpec::engine>("engine", Shape::text, "Lowest Docker Engine version in the Swarm.",
                                 {.fallback = "unset", .grammar = &kVersion}),
     field<&ClusterSpec::swarm_id>("swarm_id", Shape::text,
-                                  "The ClusterID that `docker info` prints on a manager. The scripts refuse to change "
-                                  "any other Swarm. `extends` does not pass it on.",
+                                  "The ClusterID that `docker info` prints on a manager. swarmplan and its scripts "
+                                  "refuse to change any other Swarm. `extends` does not pass it on.",
                                   {.fallback = "unset", .grammar = &kSwarmId}),
     field<&ClusterSpec::autolock>("autolock", Shape::boolean,
                                   "Managers ask for the unlock key after each restart of Docker.",
@@ -289,7 +289,7 @@ const Field kNetworkFields[] = {
     field<&NetworkSpec::ssh_keys>("ssh_keys", Shape::text_or_texts,
                                   "Public keys, as in id_ed25519.pub, that cloud-init.yaml gives to ssh_user.",
                                   {.fallback = "the keys that the provider installs", .grammar = &kPublicKey}),
-    field<&NetworkSpec::ssh_user>("ssh_user", Shape::text, "The user as whom the scripts log in.",
+    field<&NetworkSpec::ssh_user>("ssh_user", Shape::text, "The user as whom swarmplan and its scripts log in.",
                                   {.fallback = "swarm if there are ssh_keys, else as ssh is configured",
                                    .grammar = &kUserName}),
     field<&NetworkSpec::dispatcher_heartbeat>(

@@ -103,8 +103,8 @@ Section batches_section(const PlannedMaintenance& maintained) {
       section.blocks.emplace_back(Paragraph{"this " + text::enumerate(effects) + ".", "CAREFUL:", "", 1});
     if (const std::vector<std::string> gathered = gathered_on(maintained, batch); !gathered.empty())
       section.blocks.emplace_back(Paragraph{
-          fmt::format("To keep {} running, --apply first pauses the node and moves one task at a time with `docker "
-                      "service update --force --update-parallelism 1`.",
+          fmt::format("To keep {} running, --apply first pauses the node and moves one task at a time, as `docker "
+                      "service update --force --update-parallelism 1` does.",
                       text::enumerate(gathered)),
           "", "", 1});
   }
@@ -213,7 +213,8 @@ void add_service_notes(const PlannedMaintenance& maintained, std::vector<std::st
     add_note(services_where(maintained, is), words, notes);
   };
   add_note(interrupted_services(maintained),
-           "A drain interrupts each service with one replica: {}. --apply stops there, unless --allow names it.",
+           "A drain interrupts each service with one replica: {}. --apply stops before that, unless you pass "
+           "--allow SERVICE.",
            notes);
   add([](const Service& each) { return is_interrupted(each) && each.updatable; },
       "To move {} without a gap, add a health check and set `order: start-first` in `update_config`. Do that only if "
@@ -251,7 +252,9 @@ std::vector<std::string> maintenance_notes(const PlannedMaintenance& maintained)
   const model::Cluster& cluster = maintained.layout.cluster;
   std::vector<std::string> notes = maintained.upgrade ? maintained.upgrade->notes : std::vector<std::string>();
   add_note(nodes_where(cluster.topology, [](const model::Pool& pool) { return pool.down; }),
-           "The Swarm cannot reach {}. Start or remove each such node before you begin.", notes);
+           "The Swarm cannot reach {}. Start or remove each such node before you begin, or pass --allow "
+           "missing:NODE to leave it out.",
+           notes);
   add_note(nodes_where(cluster.topology,
                        [](const model::Pool& pool) { return pool.availability == model::Availability::pause; }),
            "Swarm starts no task on a paused node. After the reboot, make {} active until the tasks that wait for it "
@@ -269,7 +272,7 @@ std::vector<std::string> maintenance_notes(const PlannedMaintenance& maintained)
     if (quorum.counts_members()) quorums.push_back(quorum.id);
   add_note(quorums,
            "Swarm sees that a member of {} runs, but not that it has caught up. --apply tests that for swarmplan's "
-           "recipes. For any other cluster, give it a test in --check.",
+           "recipes. For any other cluster, it needs a test: pass --check COMMAND.",
            notes);
   if (!maintained.knows_services()) notes.emplace_back("The services are unknown, so take one node at a time.");
   add_note(only_counted(maintained),
@@ -314,7 +317,7 @@ report::Story maintenance_story(const PlannedMaintenance& maintained, int column
   if (cluster.has_given_stacks()) story.sections.push_back(report::assumed_section(cluster, maintained.application));
   if (!is_applied)
     story.sections.push_back({"",
-                              {plain("This does it, and checks the running Swarm before each step:"),
+                              {plain("This command takes the batches, and checks the running Swarm before each one:"),
                                report::Command{maintained.command, 0}}});
   std::erase_if(story.sections, [](const report::Section& section) { return section.blocks.empty(); });
   return story;

@@ -69,7 +69,7 @@ std::vector<Paragraph> cautions_of(const MigrationStep& step, const std::set<std
     (step.action == Action::drain && moved_first.contains(name) ? moved : interrupted).push_back(name);
   add(moved, "If the only replica of {} runs here, --apply first moves it without a gap.", "");
   add(interrupted,
-      "the only replica of {} may run here. If so, --apply stops. To accept the downtime, pass --allow.",
+      "the only replica of {} may run here. If so, --apply stops. To accept the downtime, pass --allow SERVICE.",
       "CAREFUL:");
   add(step.effect.data, "a task of {} that stops here leaves its data behind. --apply stops if one runs here.",
       "CAREFUL:");
@@ -160,13 +160,13 @@ Section held_back_of(const PlannedMigration& migrated) {
       }))
     section.blocks.emplace_back(plain("So no worker is promoted, and no manager that is up is demoted or removed."));
   section.blocks.emplace_back(
-      plain("After the steps, move these services and their data to nodes that stay, or remove them. Then plan the "
-            "rest from a new snapshot."));
+      plain("After the steps, move these services and their data to nodes that stay, or remove them. Then run migrate "
+            "again, on the running Swarm."));
   if (std::ranges::any_of(plan.held_back, [](const auto& skipped) { return !skipped.effect.quorums.empty(); }))
     section.blocks.emplace_back(
         plain(fmt::format("Replace the members of a quorum one at a time, with the commands of its system. Then "
                           "correct its `members` in {}.",
-                          migrated.from.file)));
+                          migrated.from.dump == nullptr ? migrated.from.file : migrated.to.file)));
   const auto may_be_spared = [](const migration::HeldBack& skipped) { return skipped.effect.may_be_spared; };
   const bool seen = migrated.from.cluster.live && migrated.from.cluster.live->shows_tasks;
   if (!seen && std::ranges::any_of(plan.held_back, may_be_spared)) {
@@ -262,9 +262,9 @@ Terminal emit_migration_text(const PlannedMigration& migrated, int columns) {
   if (!plan.held_back.empty()) story.sections.push_back(held_back_of(migrated));
   if (!plan.notes.empty()) story.sections.push_back({"Notes", {}});
   for (const std::string& note : plan.notes) story.sections.back().blocks.emplace_back(Paragraph{note, "", "-", 0});
-  if (!plan.steps.empty() && !migrated.command.empty())
+  if (!plan.steps.empty() && !migrated.command.empty() && migrated.to.dump == nullptr)  // --apply needs a spec.
     story.sections.push_back({"",
-                              {plain("This does it, and checks the running Swarm before each step:"),
+                              {plain("This command takes the steps, and checks the running Swarm before each one:"),
                                report::Command{migrated.command, 0}}});
   return terminal_lines(report::story_text(story));
 }

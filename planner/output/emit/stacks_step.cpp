@@ -43,8 +43,7 @@ Markdown running_swarm_section(const report::Report& report) {
   return Markdown(
       "## If the Swarm already runs\n\n"
       "Point `docker` at a manager, and run `swarmplan` in the folder of the spec.\n\n"
-      "- Create any new machines first. If you add or remove machines, or change their roles or availability, follow "
-      "the steps that {} prints. "
+      "- Create any new machines first. If you add or remove machines, or change their roles or availability, run {}. "
       "Destroy a machine only "
       "after it has left the Swarm. Terraform destroys it as soon as you apply the new variables.\n"
       "- Run `./labels.sh`, also after a node has joined. It refuses to move a service away from its data.\n"
@@ -52,7 +51,7 @@ Markdown running_swarm_section(const report::Report& report) {
       "if "
       "the spec has the `swarm_id` of this Swarm. To remove old services, add `--prune`.\n"
       "- {} lists what still differs, such as old labels.\n\n",
-      markdown_code(Shell("swarmplan migrate --live {}", spec).text()),
+      markdown_code(Shell("swarmplan migrate {} --apply", spec).text()),
       markdown_code(Shell("swarmplan deploy {}", spec).text()),
       markdown_code(Shell("swarmplan drift {} --live", spec).text()));
 }

@@ -75,14 +75,14 @@ TEST_CASE("a spec under another file name is worse if that renames a stack with 
 TEST_CASE("for migrate, a spec without a name has that of the new spec") {
   const Folder folder;
   const std::string spec = kNodes + kFiles, more = "[ams.w]\nworkers = 1\n", named = "[cluster]\nname = 'shop'\n";
-  const auto steps = [&](const std::string& from, const std::string& to, const char* format = "text") {
-    return GivenStack::words(
-        {"migrate", folder.write("copy.toml", from), folder.write("now.toml", to + more), "--format", format});
+  const auto steps = [&](const std::string& from, const std::string& to) {
+    return GivenStack::words({"migrate", folder.write("copy.toml", from), folder.write("now.toml", to + more)});
   };
   CHECK_FALSE(has(steps(spec, spec), "empty volumes"));
   CHECK_FALSE(has(steps(spec, named + spec), "empty volumes"));
-  CHECK(has(steps(spec, spec, "sh"), "now_files"));
-  CHECK_FALSE(has(steps(spec, spec, "sh"), "copy_files"));
+  const std::string without_its_node = steps(spec, "[ams.x]\nmanagers = 1\n");
+  CHECK(has(without_its_node, "now_files"));
+  CHECK_FALSE(has(without_its_node, "copy_files"));
   CHECK(has(steps(named + spec, spec), "write name = \"shop\""));
 }
 

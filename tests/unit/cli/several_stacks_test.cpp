@@ -96,8 +96,8 @@ TEST_CASE("files without --stack are one more stack, whose services keep their n
   const TwoStacks given;
   CHECK(GivenStack::part(GivenStack::application({"shop.yml", "--stack", "data=data.yml"}), "web")["uses"] ==
         Names{"data_db"});
-  CHECK(has(GivenStack::words({"maintain", "nodes.txt", "shop.yml", "--stack", "data=data.yml", "--format", "sh"}),
-            "give every file with --stack"));
+  CHECK(has(GivenStack::words({"maintain", "nodes.txt", "shop.yml", "--stack", "data=data.yml", "--apply", "--reboot"}),
+            "name no stack file"));
 }
 
 TEST_CASE("advice names the file of the service, and its key there") {
@@ -113,9 +113,9 @@ TEST_CASE("every command that takes stack files takes --stack") {
   CHECK(has(GivenStack::words(with_both({"simulate", "nodes.txt", "--fail", "w1"})), "data_db"));
   CHECK(has(GivenStack::words(with_both({"suggest"})), "data_db"));
   CHECK(run(with_both({"diagram"})).code == 0);
-  const std::string script = run(with_both({"maintain", "nodes.txt", "--format", "sh"})).out;
-  CHECK(has(script, " shop_web"));
-  CHECK_FALSE(has(script, "_shop_web"));
+  const std::string order = run(with_both({"maintain", "nodes.txt"})).out;
+  CHECK(has(order, " shop_web"));
+  CHECK_FALSE(has(order, "_shop_web"));
   for (const std::string value : {"shop.yml", "=shop.yml", "shop=", "a.b=shop.yml"})
     for (const std::string command : {"report", "lint"})
       CHECK_MESSAGE(run({command, "--stack", value}).code == 2, value);

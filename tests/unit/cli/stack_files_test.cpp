@@ -49,7 +49,7 @@ TEST_CASE("a stack file alone is evaluated for the loss of one node, without the
   CHECK(run({"simulate", "stack.yml", "--fail", "worker-1"}).code == 0);
   CHECK(has(GivenStack::words({"suggest", "stack.yml"}), "MAY STOP THE APPLICATION"));
   CHECK(has(GivenStack::words({"maintain", "stack.yml"}), "stops db"));
-  CHECK(run({"maintain", "stack.yml", "--format", "sh"}).code == 2);
+  CHECK(run({"maintain", "stack.yml", "--apply", "--reboot"}).code == 2);
   CHECK(run({"suggest", "stack.yml", "--format", "toml"}).code == 2);
   CHECK(run({"suggest", "stack.yml", "--write"}).code == 2);
   CHECK(has(run({"report", "--details", "-"}, read_file("stack.yml")).out, "MAY STOP THE APPLICATION"));
@@ -92,7 +92,7 @@ TEST_CASE("a stack file is evaluated on a list of nodes, in either order") {
   CHECK(after["services"][1]["lost"]["max"] == 1);  // The managers are active, and web has no constraint.
   CHECK(GivenStack::json_of({"report", "nodes.txt", "stack.yml"})["findings"] ==
         GivenStack::json_of({"lint", "nodes.txt", "stack.yml"})["findings"]);
-  CHECK(has(run({"maintain", "nodes.txt", "stack.yml", "--format", "sh"}).out, "find_stack db web"));
+  CHECK(has(GivenStack::words({"maintain", "nodes.txt", "stack.yml"}), "w1 (zone unknown) CAREFUL: this stops db"));
 }
 
 TEST_CASE("labels that a list of nodes cannot show may be on any node") {
@@ -115,11 +115,11 @@ TEST_CASE("after a spec, a stack file gets no spread") {
   CHECK(GivenStack::application({"cluster.toml", "stack.yml"})["verdict"]["zone"] == "recovers");
 }
 
-TEST_CASE("the services of a spec that the stack files lack are named, and no script leaves them unguarded") {
+TEST_CASE("the services of a spec that the stack files lack are named, and --apply does not leave them unguarded") {
   const GivenStack given(kWeb + db_on("node.hostname == a1"));
   given.folder.write("web.yml", "services:\n" + kWeb);
   CHECK(has(GivenStack::words({"report", "cluster.toml", "web.yml"}), "are not in the stack files: db."));
-  CHECK(run({"maintain", "cluster.toml", "web.yml", "--format", "sh"}).code == 2);
+  CHECK(run({"maintain", "cluster.toml", "web.yml", "--apply", "--reboot"}).code == 2);
 }
 
 TEST_CASE("a constraint on the id or the address of a node holds all replicas to that node") {
@@ -174,7 +174,7 @@ TEST_CASE("the commands that give a verdict take values for variables") {
   CHECK(run({"simulate", "cluster.toml", "--env-file", "prod.env", "--fail", "b1"}).code == 1);
   CHECK(has(GivenStack::words({"suggest", "stack.yml", "--env-file", "prod.env"}), "LOSING b1 STOPS"));
   CHECK(has(GivenStack::words({"maintain", "cluster.toml", "--env-file", "prod.env"}),
-            "--env-file prod.env --format sh"));
+            "--env-file prod.env --apply"));
   CHECK(run({"report", "stack.yml", "--env-file", "missing.env"}).code == 2);
   CHECK(run({"report", "stack.yml", "--env-file", ""}).code == 2);
   setenv("GIVEN_STACK_NODE", "c2", 1);

@@ -124,18 +124,18 @@ TEST_CASE("a pasted list of tasks beside a stack file shows their nodes and the 
   const Given given(node_list() + task_list(kTasks), kStackFile);
   CHECK(effects() == Effects{{"w1", {"stops db"}}, {"w2", {"stops every task of web"}}});
   CHECK_FALSE(has(plan(), "STACK"));
-  CHECK(has(plan("sh"), "service my_app_db needed 1"));
+  CHECK(has(plan(), "each service with one replica: my_app_db (on w1)."));
   CHECK(has(printed({"maintain", "swarm.txt"}), "stops every task of my_app_web"));
 }
 
-TEST_CASE("services that the stack files lack stay in the plan and in the script") {
+TEST_CASE("services that the stack files lack stay in the plan") {
   std::vector<std::string> tasks = kTasks;
   tasks.emplace_back("other_queue.1 rabbitmq:4 m2");
   const Given given(node_list() + task_list(tasks), kStackFile);
   CHECK(effects() == Effects{{"m2", {"stops every task of other_queue"}},
                              {"w1", {"stops my_app_db"}},
                              {"w2", {"stops every task of my_app_web"}}});
-  CHECK(has(plan("sh"), "service other_queue needed 1"));
+  CHECK(has(plan(), "other_queue (on m2)"));
   CHECK(has(printed({"maintain", "swarm.txt", "stack.yml", "--engine", "29.2.1"}), "stops my_app_db"));
 }
 
@@ -163,7 +163,7 @@ TEST_CASE("an upgrade names what it breaks in the services of stack files") {
   const Given given(node_list(),
                     "services:\n  proxy: {image: 'traefik:v2.10', command: [--providers.docker.swarmMode],"
                     " volumes: ['/var/run/docker.sock:/var/run/docker.sock']}\n");
-  CHECK(has(printed({"maintain", "swarm.txt", "stack.yml", "--engine", "29.1.0", "--format", "sh"}), "breaks=yes"));
+  CHECK(has(printed({"maintain", "swarm.txt", "stack.yml", "--engine", "29.1.0"}), "BREAKS:"));
   CHECK_FALSE(has(printed({"maintain", "swarm.txt", "stack.yml", "--engine", "28.5.2"}), "BREAKS"));
 }
 
@@ -176,7 +176,7 @@ TEST_CASE("another stack is not taken for that of the files") {
   }
   const Given given(node_list() + task_list(kTasks), kStackFile);
   CHECK(has(printed({"maintain", "swarm.txt", "--stack", "prod=stack.yml"}), "check the names in --stack"));
-  CHECK(run({"maintain", "swarm.txt", "--stack", "prod=stack.yml", "--format", "sh"}).code == 2);
+  CHECK(run({"maintain", "swarm.txt", "--stack", "prod=stack.yml", "--apply", "--reboot"}).code == 2);
 }
 
 TEST_CASE("migrate takes the volumes that a paste does not show from the new spec") {

@@ -154,7 +154,7 @@ TEST_CASE("no node is drained that alone may run a service") {
   const Json json = plan(from, to);
   CHECK(steps(json, "drain leave") == Lines{"drain a3", "leave a3"});
   CHECK(json["held_back"][0]["why"] == "a2 is not drained, because no other node may run shop_db.");
-  CHECK_FALSE(answer(from, to, "sh").complete);
+  CHECK_FALSE(answer(from, to, "json").complete);
 }
 
 TEST_CASE("drains leave a data quorum its majority, whatever starts on new nodes") {
@@ -187,12 +187,12 @@ TEST_CASE("a drained node is not removed while a database waits for it") {
         "a2 is not removed, because a task of shop_db waits for a node, and its data may be on this one.");
 }
 
-TEST_CASE("the script asks before the last task of a Vault stops whose seal is not known") {
+TEST_CASE("the steps warn before the last task of a Vault stops whose seal is not known") {
   const std::string vault =
       "[services.vault]\nimage = \"hashicorp/vault:1.17\"\nreplicas = 2\ncommand = \"server -config /c.hcl\"\n";
   const std::string from = spec("a1* a2 a3", vault), to = spec("a1* a4 a5", vault);
   CHECK(says(from, to, "it is unknown whether shop_vault works"));
-  CHECK(answer(from, to, "sh").content.find("  risk a3 shop_vault ") != std::string::npos);
+  CHECK(steps(plan(from, to), "drain") == Lines{"drain a2", "drain a3"});
 }
 
 TEST_CASE("an optional service that stops is named, and holds nothing back") {
