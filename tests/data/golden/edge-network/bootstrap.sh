@@ -522,7 +522,7 @@ is_plain_output() { [[ $1 =~ ^[[:space:]]*[A-Za-z_][A-Za-z0-9_-]*\ =\  ]]; }
 is_loopback() { [[ $1 =~ ^(127\.0\.[01]\.1|::1)$ ]]; }
 
 # read_hosts FILE NAME...
-# shellcheck disable=SC2034  # only bootstrap.sh needs a LISTEN-ADDRESS
+# shellcheck disable=SC2034  # only a join needs a LISTEN-ADDRESS
 read_hosts() {
   local file=$1 text rows kind name address public listen rest fault known=0 unknown=0
   local -A planned=() row_of=()
@@ -539,7 +539,7 @@ read_hosts() {
   fi
   while IFS='|' read -r kind name address public listen rest; do
     name=${name#\'}
-    [[ $self == bootstrap.sh ]] || listen='' rest=''
+    [[ $self == @(bootstrap.sh|swarmplan) ]] || listen='' rest=''
     case $kind in
       broken) wrong+=("$file: its JSON is cut off") ;;
       twice) wrong+=("$file: $name has the addresses $address and $public: call the keys address and public") ;;
@@ -662,6 +662,35 @@ refuse_wrong() {
   local line
   for line in "${wrong[@]}"; do complain "$line"; done
   ((${#wrong[@]} == 0)) || exit 2
+}
+
+# explain_failed_logins WHAT-SSH-SAID
+explain_failed_logins() {
+  if [[ $1 == *'Host key verification failed'* ]]; then
+    [[ ${ssh_options[*]} == *accept-new* ]] || complain 'if these machines are new, --trust-new-hosts accepts their host keys'
+    complain 'if one was rebuilt at its old address, remove its old host key: ssh-keygen -R ADDRESS'
+  fi
+  if [[ $1 == *'Permission denied'* ]]; then
+    complain 'to log in as another user, add --user NAME, or set ssh_user under [network] in the spec'
+  fi
+}
+
+endpoint() {
+  if [[ $1 == *:* ]]; then printf '[%s]:2377' "$1"; else printf '%s:2377' "$1"; fi
+}
+
+# where_is ADDRESS LISTEN-ADDRESS: sets `where` to a machine's options for init and join. Both may be empty.
+where_is() {
+  where=(--availability drain)
+  [[ -z $1 ]] || where+=(--advertise-addr "$1")
+  [[ -z $2 ]] || where+=(--listen-addr "$(endpoint "$2")")
+}
+
+# join_machine HOST ADDRESS LISTEN-ADDRESS MANAGER:PORT: reads the token from standard input.
+join_machine() {
+  local where
+  where_is "$2" "$3"
+  on "$1" sh -c 'IFS= read -r token && exec docker swarm join --token "$token" "$@"' sh "${where[@]}" "$4" >/dev/null
 }
 
 if [[ $- == *x* ]]; then
@@ -1473,20 +1502,6 @@ ask_jump_host() {
   [[ $jump_error != *'Permission denied'* ]] || complain 'to log in to the jump host as another user, write --jump USER@HOST'
 }
 
-# explain_failed_logins WHAT-SSH-SAID
-explain_failed_logins() {
-  if [[ $1 == *'Host key verification failed'* ]]; then
-    [[ ${ssh_options[*]} == *accept-new* ]] || complain 'if these machines are new, --trust-new-hosts accepts their host keys'
-    complain 'if one was rebuilt at its old address, remove its old host key: ssh-keygen -R ADDRESS'
-  fi
-  if [[ $1 == *'Permission denied'* ]]; then
-    complain 'to log in as another user, add --user NAME, or set ssh_user under [network] in the spec'
-  fi
-  if [[ $1 && $control ]]; then
-    complain 'to add machines to a running Swarm while others are down, use swarmplan migrate --live SPEC'
-  fi
-}
-
 # The Swarm is the one to which the plan's first active manager belongs. Nothing is changed before all machines pass.
 check_machines() {
   local name unreachable=() problems=() behind_jump='' jump_error=''
@@ -1503,6 +1518,9 @@ check_machines() {
   list_machines 'did not answer' "${unreachable[@]}"
   [[ -z $behind_jump ]] || ask_jump_host "$behind_jump"
   explain_failed_logins "${unreachable[*]}$jump_error"
+  if [[ ${unreachable[*]} && $control ]]; then
+    complain 'to add machines to a running Swarm while others are down, use swarmplan migrate --apply'
+  fi
   if [[ $control ]]; then
     read_swarm || die "docker node ls failed on $control: the Swarm has no leader; bring its managers back first"
     is_planned_swarm '' || exit 1
@@ -1560,18 +1578,6 @@ all_ready() {
   done
 }
 
-endpoint() {
-  if [[ $1 == *:* ]]; then printf '[%s]:2377' "$1"; else printf '%s:2377' "$1"; fi
-}
-
-# where_is NAME: sets `where` to the machine's options for init and join.
-where_is() {
-  local address=${address_of_machine[$1]} listen=${listed_listen[$1]-}
-  where=(--availability drain)
-  [[ -z $address ]] || where+=(--advertise-addr "$address")
-  [[ -z $listen ]] || where+=(--listen-addr "$(endpoint "$listen")")
-}
-
 # init NAME. Docker's output contains a token, so it is discarded.
 init() {
   local where
@@ -1579,7 +1585,7 @@ init() {
   [[ -z $avoided_pool ]] || say "  The address pool for overlay networks is ${address_pools[0]}, because the machines use" \
     "$avoided_pool. It cannot change later; address_pool under [network] sets another."
   [[ -z $dry_run ]] || return 0
-  where_is "$1"
+  where_is "${address_of_machine[$1]}" "${listed_listen[$1]-}"
   docker_on "$1" swarm init "${where[@]}" "${init_options[@]}" >/dev/null || die "docker swarm init failed on $1"
   control=$1
   wait_until 60 "$1 to lead the new Swarm" is_reachable "$1" || exit 1
@@ -1613,12 +1619,11 @@ make_ingress() {
 
 # hand_token NAME: joins. Passes the token through standard input: see the head of this file.
 hand_token() {
-  local where token
-  where_is "$1"
+  local token
   token=$(swarm swarm join-token --quiet "${role[$1]}") || die "docker swarm join-token failed on $control"
   printf '%s\n' "$token" |
-    on "$(host_of "$1")" sh -c 'IFS= read -r token && exec docker swarm join --token "$token" "$@"' sh \
-      "${where[@]}" "$(endpoint "${address_of_machine[$control]}")" >/dev/null
+    join_machine "$(host_of "$1")" "${address_of_machine[$1]}" "${listed_listen[$1]-}" \
+      "$(endpoint "${address_of_machine[$control]}")"
 }
 
 # join NAME. Docker's command gives up after 20 seconds, but the engine keeps trying: its state is then pending.

@@ -569,7 +569,7 @@ is_plain_output() { [[ $1 =~ ^[[:space:]]*[A-Za-z_][A-Za-z0-9_-]*\ =\  ]]; }
 is_loopback() { [[ $1 =~ ^(127\.0\.[01]\.1|::1)$ ]]; }
 
 # read_hosts FILE NAME...
-# shellcheck disable=SC2034  # only bootstrap.sh needs a LISTEN-ADDRESS
+# shellcheck disable=SC2034  # only a join needs a LISTEN-ADDRESS
 read_hosts() {
   local file=$1 text rows kind name address public listen rest fault known=0 unknown=0
   local -A planned=() row_of=()
@@ -586,7 +586,7 @@ read_hosts() {
   fi
   while IFS='|' read -r kind name address public listen rest; do
     name=${name#\'}
-    [[ $self == bootstrap.sh ]] || listen='' rest=''
+    [[ $self == @(bootstrap.sh|swarmplan) ]] || listen='' rest=''
     case $kind in
       broken) wrong+=("$file: its JSON is cut off") ;;
       twice) wrong+=("$file: $name has the addresses $address and $public: call the keys address and public") ;;
