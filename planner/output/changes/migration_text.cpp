@@ -227,8 +227,7 @@ std::string tolerance_of(const Migration& plan, const Stage& stage) {
 
 std::string harm_of(const migration::Effect& effect) {
   std::vector<std::string> reasons = effect.stops;
-  if (!effect.stranded.empty())
-    reasons.push_back("no other node may run " + text::enumerate(effect.stranded));
+  if (!effect.stranded.empty()) reasons.push_back("no other node may run " + text::enumerate(effect.stranded));
   if (!effect.unpinned.empty())
     reasons.push_back(fmt::format("{} could then start there without its data, instead of waiting for its own node",
                                   text::join(effect.unpinned, " or ")));

@@ -173,8 +173,7 @@ TEST_CASE("the commands that give a verdict take values for variables") {
       has(GivenStack::words({"report", "cluster.toml", "--env-file", "prod.env"}), "LOSING b1 STOPS THE APPLICATION"));
   CHECK(run({"simulate", "cluster.toml", "--env-file", "prod.env", "--fail", "b1"}).code == 1);
   CHECK(has(GivenStack::words({"suggest", "stack.yml", "--env-file", "prod.env"}), "LOSING b1 STOPS"));
-  CHECK(has(GivenStack::words({"maintain", "cluster.toml", "--env-file", "prod.env"}),
-            "--env-file prod.env --apply"));
+  CHECK(has(GivenStack::words({"maintain", "cluster.toml", "--env-file", "prod.env"}), "--env-file prod.env --apply"));
   CHECK(run({"report", "stack.yml", "--env-file", "missing.env"}).code == 2);
   CHECK(run({"report", "stack.yml", "--env-file", ""}).code == 2);
   setenv("GIVEN_STACK_NODE", "c2", 1);

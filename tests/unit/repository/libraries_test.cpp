@@ -43,7 +43,7 @@ const std::vector<Library> kLibraries{
       "planner/commands/deploy/", "planner/commands/drills/balancer_rules.cpp", "planner/commands/drills/saved_images.cpp",
       "planner/commands/drills/service_spec.cpp", "planner/commands/drills/task_census.cpp", "cli/ask_swarm.cpp",
       "cli/docker/", "cli/rehearse/application_deploy.cpp", "cli/rehearse/balancer.cpp",
-      "cli/rehearse/forced_update.cpp"}},
+      "cli/rehearse/forced_update.cpp", "planner/commands/apply/", "cli/applying/membership.cpp"}},
 };
 
 }  // namespace
