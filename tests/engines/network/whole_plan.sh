@@ -83,6 +83,7 @@ script ./on m1 ping -c 1 -w 120 10.98.0.2
 script plan/bootstrap.sh
 [[ $(./on m1 docker node inspect --format '{{.Status.Addr}}' lb1 w1 | xargs) == '10.98.0.2 10.98.0.3' ]] ||
   fail 'the nodes have not joined through the tunnels'
+swarmplan_on_path "$swarmplan"
 script ./on m1 plan/labels.sh
 script ./on m1 docker stack deploy --resolve-image never -c plan/stack.yml whole
 passed 'from outside the tunnels: wireguard.sh, bootstrap.sh, labels.sh and the stack'

@@ -1,6 +1,5 @@
 """cases.py SWARMPLAN [UNITTEST-OPTION...]: shows each refusal and each wait of a deploy that months.py does not draw,
 and that its advice works. Run it with in_lab."""
-import os
 import pathlib
 import re
 
@@ -266,14 +265,23 @@ class SshLogins(StackCase):
         self.write(web=service())
         self.assertEqual(self.logins_with("ControlPath none\n", "swarmplan", "deploy"), 1)
 
+    def test_labels_need_no_shared_connection(self):
+        self.write(web=service())
+        self.expect(0, "swarmplan", "plan")
+        self.assertEqual(self.logins_with("ControlPath none\n", "plan/labels.sh"), 1)
+
     def test_own_control_path_wins(self):
         self.write(web=service())
         self.expect(0, "swarmplan", "plan")
-        self.assertEqual(self.logins_with("", "plan/labels.sh"), 1)
-        self.assertGreater(self.logins_with("ControlPath none\n", "plan/labels.sh"), 1)
-        own = f"ControlMaster auto\nControlPath {lab.HOME}/own\nControlPersist 60\n"
-        self.assertEqual(self.logins_with(own, "plan/labels.sh"), 1)
-        self.expect(0, "ssh", "-O", "exit", os.environ["DOCKER_HOST"], says="Exit request sent")
+        addresses = {node: f"192.168.77.{number}" for number, node in enumerate("mabc", 1)}
+        (lab.HOME / "hosts").write_text("".join(f"{node} {address}\n" for node, address in addresses.items()))
+        bootstrap = "plan/bootstrap.sh", "--dry-run", "--hosts", str(lab.HOME / "hosts")
+        self.assertEqual(self.logins_with("", *bootstrap), len(addresses))
+        self.assertGreater(self.logins_with("ControlPath none\n", *bootstrap), len(addresses))
+        own = f"ControlMaster auto\nControlPath {lab.HOME}/own-%h\nControlPersist 60\n"
+        self.assertEqual(self.logins_with(own, *bootstrap), len(addresses))
+        for address in addresses.values():
+            self.expect(0, "ssh", "-O", "exit", address, says="Exit request sent")
 
 
 if __name__ == "__main__":

@@ -2,6 +2,7 @@
 are named. After each, operator_desk.py checks what a deploy promises. Run it with in_lab. The step new_leader needs
 three managers."""
 import collections
+import json
 import os
 import re
 import shutil
@@ -97,8 +98,10 @@ class Steps(UnfinishedRuns):
         self.deploy()
         self.project.labelled = self.other_node(db)
         self.plan()
-        assert f"{home} has the label db=true" in self.command("plan/labels.sh", codes=(1,))[1]
-        assert f"{db.name} has local data" in self.mend()
+        assert self.commands_of_drift() == {"swarmplan labels --apply"}
+        output = self.command("plan/labels.sh", codes=(1,))[1]
+        assert f"{db.name} has its data on {home}" in output, output
+        self.check_promises(None, output)
         self.project.labelled = home
         self.plan()
         self.command("plan/labels.sh")
@@ -217,24 +220,20 @@ class Steps(UnfinishedRuns):
         assert extra.name not in lab.docker("service", "ls")
         lab.wait_for("the removal", lambda: extra.name not in lab.containers())
 
-    def mend(self):
-        script = self.command("swarmplan", "drift", "cluster.toml", "--live", "--format", "sh", codes=(0, 1))[1]
-        with open("mend.sh", "w", encoding="utf-8") as file:
-            file.write(script)
-        output = self.command("bash", "mend.sh")[1]
-        self.check_promises(None, output)
-        return output
+    def commands_of_drift(self):
+        output = self.command("swarmplan", "drift", "cluster.toml", "--live", "--format", "json", codes=(1,))[1]
+        return {each["mend"] for each in json.JSONDecoder().raw_decode(output[output.index("{"):])[0]["differences"]}
 
     def step_drift(self):
-        """The files ask for another image of a store, which the script of drift must leave alone."""
+        """The files ask for another image of a store. drift leaves it alone, and names the deploy."""
         self.command("swarmplan", "drift", "cluster.toml", "--live")
         self.project.store.image = f"mongo:8.{self.new_name('')}"
         self.registry.push(self.project.store.image)
         self.project.write()
-        before = self.seen["blog_store"].keys()
-        assert "by hand: blog_store: it has local data" in self.mend()
-        assert self.seen["blog_store"].keys() == before
-        self.deploy()
+        assert self.commands_of_drift() == {"swarmplan deploy blog_store"}
+        assert self.look()["blog_store"].keys() == self.seen["blog_store"].keys()
+        self.deploy("blog_store")
+        self.command("swarmplan", "drift", "cluster.toml", "--live")
 
 
 def main():

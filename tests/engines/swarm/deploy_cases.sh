@@ -224,18 +224,18 @@ case_data() {
   says 'move it off that node'
   store shop rows '"c"'
   run 1 labels.sh
-  says 'b has the label db=true' 'docker node update --label-rm db b'
+  says 'shop_db has its data on b' '--allow data:shop_db'
   swarmplan labels cluster.toml --format commands >label-commands
   expect 1 sh <label-commands
   says 'b has the label db=true'
   spec '[cluster.labels]' '"db=true" = ["c"]'
   run 1 labels.sh
-  says 'may start empty on c' 'labels.sh --allow data:shop_db'
+  says 'may start empty on c' '--allow data:shop_db'
   [[ $(docker node ls -f node.label=db=true --format '{{.Hostname}}') == b ]] || fail 'a label has changed'
   run 0 labels.sh --allow data:shop_db
   store shop rows '"c"'
   run 1 labels.sh
-  says 'b has the label db=true'
+  says 'shop_db has its data on b'
   TAG=2 deploy 1
   [[ $(tasks) == "$before" ]] || fail 'a task has changed'
   passed 'labels.sh stops before it moves or repeats a pin'
