@@ -175,6 +175,6 @@ restart_engines() {
   here=$here/../../swarm write_restart
   # The engines start again with the same storage driver.
   sed -i 's/ && engine_start_again/ \&\& engine_options=(--storage-driver overlay2)&/' restart
-  run 0 apply maintain --run ./restart --timeout 180 "$@"
+  run 0 apply maintain --run ./restart "$@"
   [[ $(sort restarted | xargs) == 'a1 b1 c1' ]] || fail "the engines restarted so: $(xargs <restarted)"
 }
