@@ -228,7 +228,7 @@ case_data() {
   swarmplan labels cluster.toml --format commands >label-commands
   expect 1 sh <label-commands
   says 'b has the label db=true'
-  spec '[cluster.labels]' '"db=true" = ["c"]'
+  spec '[cluster.labels]' '"db=true" = ["b", "c"]'
   run 1 labels.sh
   says 'may start empty on c' '--allow data:shop_db'
   [[ $(docker node ls -f node.label=db=true --format '{{.Hostname}}') == b ]] || fail 'a label has changed'
