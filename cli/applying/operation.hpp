@@ -13,7 +13,7 @@
 #include "cli/applying/swarm_link.hpp"
 #include "cli/console/error.hpp"
 #include "cli/console/streams.hpp"
-#include "planner/commands/apply/outlook.hpp"
+#include "planner/commands/apply/action_outlook.hpp"
 #include "planner/commands/apply/settled.hpp"
 
 namespace cli {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/commands/apply/outlook.hpp"
+#include "planner/commands/apply/action_outlook.hpp"
 
 namespace planner::apply {
 

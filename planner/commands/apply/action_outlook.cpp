@@ -1,5 +1,5 @@
 // A task counts only while it runs. The evaluator also counts one that is starting, so its node is taken as drained.
-#include "planner/commands/apply/outlook.hpp"
+#include "planner/commands/apply/action_outlook.hpp"
 
 #include <fmt/format.h>
 
