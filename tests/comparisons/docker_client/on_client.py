@@ -54,7 +54,7 @@ SERVICES = [
     ("command: \"{a: b} 'and # no comment'\"\nuser: \"yes\"\nhostname: \"1.10\"\nlabels: {a: \"on\", b: \"2024-01-01\", c: \"~\", d: \"a: b\", e: \"é\\t\\n\"}", ""),
 ]
 
-TEXTS = ["a$$b", "${A}", "$A.x", "x${A}y${B}z", "${A:-d}", "${E:-d}", "${E-d}", "${U:-d}", "${U-d}", "${U}", "${A:?m}", "${U:-a b}",
+TEXTS = ["a$$b", "${A}", "$A.x", "x${A}y${B}z", "${A:-d}", "${E:-d}", "${E-d}", "${U:-d}", "${U-d}", "${A:?m}", "${U:-a b}",
          "${U:-a:b}", "${A}$$${B}", "${U:-}", "$A$B", "${U:-/x/y}", "${U:-é}", "$$$$", "${A?m}"]
 VALUES = {"A": "1", "B": "b c", "E": "", "Q": "3"}
 NUMBERS = ["deploy: {replicas: \"${Q}\"}", "ports: [\"80${Q}:80\"]", "ports: [{target: \"${Q}\", published: \"${Q}\"}]",
@@ -71,7 +71,7 @@ MERGES = [
     ("ulimits: {a: 1, b: {soft: 1, hard: 2}}", "ulimits: {a: {soft: 3, hard: 4}}"),
     ("healthcheck: {test: x, retries: 2}", "healthcheck: {interval: 5s, retries: 4}"),
     ("networks: {n: {aliases: [x]}}", "networks: {n: {aliases: [y]}, default: }"),
-    ("secrets: [s]", "secrets: [{source: s, target: x}]"),
+    ("secrets: [s]", "secrets: [{source: s, mode: 0400}]"),
     ("deploy: {replicas: 2, labels: {a: 1}, placement: {constraints: [ab==b]}, resources: {limits: {cpus: '1'}}}",
      "deploy: {replicas: 3, labels: {b: 2}, placement: {constraints: [cd==d]}, resources: {limits: {memory: 1g}}}"),
     ("hostname: x", "user: \"1\""),
@@ -142,7 +142,10 @@ def compare(swarmplan, files, *options):
     if stack.startswith("refused"):
         return [stack]
     ours = case.docker(stack)
-    return [f"the stack is {ours}"] if isinstance(ours, str) else differences(theirs, ours)
+    if isinstance(ours, str):
+        return [f"the stack is {ours}"]
+    ours.pop("x-required", None)  # It only makes the client ask for the variables.
+    return differences(theirs, ours)
 
 
 def main():
@@ -163,6 +166,9 @@ def main():
     beside = "volumes: {dd: }\nnetworks: {n: }\nsecrets: {s: {external: true}}"
     cases += [([service(a, beside), "services:\n  a:\n" + "".join(f"    {line}\n" for line in b.splitlines())], ()) for a, b in MERGES]
     wrong = [(files, found) for files, options in cases if (found := compare(swarmplan, files, *options))]
+    unset = [service('hostname: "${U}"')]
+    if "required variable U" not in "".join(compare(swarmplan, unset)):
+        wrong.append((unset, ["the client takes a written stack although its variable is not set"]))
     for files, found in wrong:
         print("\n".join(files), *found, sep="\n", end="\n\n")
     refused = []
