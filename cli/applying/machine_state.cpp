@@ -23,6 +23,11 @@ std::string doubt_about(const Operation& operation, const std::string& node_id) 
                           answer.state->host_name));
 }
 
+void require_machine_of(const Operation& operation, const std::string& node_id) {
+  if (const std::string doubt = doubt_about(operation, node_id); !doubt.empty())
+    throw Error(ExitCode::check_failed, Message("{}", Lines{doubt}));
+}
+
 std::string trouble_as_member(const Operation& operation, const std::string& machine, bool is_manager) {
   const EngineAnswer answer = ask_engine(operation, machine);
   if (answer.is("locked")) return machine + " is locked: run docker swarm unlock there";

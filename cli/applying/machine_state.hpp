@@ -26,6 +26,9 @@ EngineAnswer ask_engine(const Operation& operation, const std::string& machine);
 /// another node answers.
 std::string doubt_about(const Operation& operation, const std::string& node_id);
 
+/// Stops if there is such a doubt.
+void require_machine_of(const Operation& operation, const std::string& node_id);
+
 /// Returns an empty string if the machine is an active member, and as a manager can answer for the Swarm. Swarm calls a
 /// manager reachable before that.
 std::string trouble_as_member(const Operation& operation, const std::string& machine, bool is_manager);

@@ -12,8 +12,6 @@ namespace cli {
 inline namespace applying {
 namespace {
 
-constexpr double kLongestCommand = 24 * 60 * 60;  // An upgrade that is cut off does more harm than one that is slow.
-
 std::string last_word_of(const Outcome& outcome) {
   std::string last;
   std::istringstream words(outcome.ok() ? outcome.out : "");
@@ -46,12 +44,11 @@ void MachineWork::make_sure() const {
 void MachineWork::run_all(const std::vector<std::string>& commands, const char* option) const {
   for (const std::string& command : commands) {
     operation_.show(fmt::format("  Running the command of {} on {}", option, machine_));
-    const Outcome outcome = operation_.run_shell(machine_, command, kLongestCommand);
-    std::istringstream lines(outcome.out + outcome.err);
-    for (std::string line; std::getline(lines, line);) operation_.show("    " + line);
-    if (!outcome.ok())
+    const int code = operation_.around.follow(machine_, shell_words(machine_, command),
+                                              [&](const std::string& line) { operation_.show("    " + line); });
+    if (code != 0)
       throw Error(ExitCode::check_failed,
-                  fmt::format("the command of {} failed on {}, with exit code {}", option, machine_, outcome.code));
+                  fmt::format("the command of {} failed on {}, with exit code {}", option, machine_, code));
   }
 }
 

@@ -15,7 +15,6 @@ class MachineWork {
   MachineWork(Operation& operation, const MaintenanceWork& work, ProgressNotes& notes, std::string name);
 
   const std::string& id() const { return id_; }
-  const std::string& machine() const { return machine_; }
 
   /// Stops unless the machine that answers is this node.
   void make_sure() const;

@@ -41,7 +41,10 @@ class MaintenanceRun {
 
  private:
   bool is_dry_run() const { return operation_.options.is_dry_run; }
-  void check_progress_file(bool has_swarm) const;
+  bool lacks_consent_to_upgrade() const { return breaks_a_service_ && !operation_.terms.allows("upgrade"); }
+  bool has_progress_of_this_work() const;
+  bool has_progress_of_this_swarm() const;
+  [[noreturn]] void refuse_progress_file() const;
   std::string plan(const apply::Evaluation& evaluation);
   void announce(const std::string& order);
   Machines machines_of(const Names& names);
@@ -66,17 +69,23 @@ class MaintenanceRun {
 };
 
 /// A dry run need not repeat the options of the run.
-void MaintenanceRun::check_progress_file(bool has_swarm) const {
+bool MaintenanceRun::has_progress_of_this_work() const {
   const apply::MaintenanceProgress& progress = notes_.all();
-  const bool has_work =
-      progress.is_of(work_.engine, work_.reboots) || (is_dry_run() && progress.is_of(work_.engine, true));
+  return progress.is_of(work_.engine, work_.reboots) || (is_dry_run() && progress.is_of(work_.engine, true));
+}
+
+/// Before version 4, only the names of the nodes show the Swarm.
+bool MaintenanceRun::has_progress_of_this_swarm() const {
+  const apply::MaintenanceProgress& progress = notes_.all();
+  if (!progress.swarm.empty()) return progress.swarm == operation_.present().swarm.id;
   const auto is_in_swarm = [&](const auto& node) { return operation_.present().find_node(node.first) != nullptr; };
-  const bool has_nodes = !has_swarm || progress.nodes.empty() || std::ranges::any_of(progress.nodes, is_in_swarm);
-  if (notes_.has_file() && (!has_work || !has_nodes))
-    throw Error(ExitCode::bad_input,
-                fmt::format("{} belongs to another Swarm or to other options: finish that run, or choose another file "
-                            "with --progress",
-                            work_.progress_file));
+  return progress.nodes.empty() || std::ranges::any_of(progress.nodes, is_in_swarm);
+}
+
+void MaintenanceRun::refuse_progress_file() const {
+  throw Error(ExitCode::bad_input, work_.progress_file +
+                                       " belongs to another Swarm or to other options: finish that run, or choose "
+                                       "another file with --progress");
 }
 
 /// Returns the text of the order.
@@ -97,7 +106,7 @@ std::string MaintenanceRun::plan(const apply::Evaluation& evaluation) {
 void MaintenanceRun::announce(const std::string& order) {
   print(streams_, order, Look::report);
   streams_.out.flush();
-  if (breaks_a_service_)
+  if (lacks_consent_to_upgrade())
     operation_.refuse("the upgrade is not safe",
                       {{"", "It breaks what is marked BREAKS above.", "Fix that first.", {"upgrade"}}});
 }
@@ -119,12 +128,8 @@ bool MaintenanceRun::is_done(const std::string& name) const {
 }
 
 void MaintenanceRun::work_on(const Machines& all, const Machines& left) {
-  operation_.expected.had = notes_.all().had;
-  std::erase_if(operation_.expected.had,
-                [&](const auto& had) { return batch_ == 0 && operation_.terms.allows("missing:" + had.first); });
   const apply::Action action = reboot_of(all, false);
   operation_.expected.away = action.nodes;
-  if (left.empty()) return;
   drain_nodes(operation_, action);
   for (const MachineWork& machine : left)
     machine.work([&] { operation_.approve(action, [&] { return find_undrained(operation_, action.nodes); }); });
@@ -160,23 +165,37 @@ void MaintenanceRun::take(const Machines& machines) {
   for (const MachineWork& machine : machines) machine.prepare();
   if (!work_.befores.empty() || operation_.terms.has_check) outlook = operation_.approve(action);
   if (notes_.all().task.empty()) notes_.note("task", "maintain:" + work_.engine);
+  if (notes_.all().swarm.empty()) notes_.note("swarm", operation_.present().swarm.id);
   for (const std::string& service : outlook.stopped) {
     const apply::Present& present = operation_.present();
     const int up = apply::count_tasks(present, present.swarm.services.at(service)).up;
     notes_.note(fmt::format("tasks/{}/{}", batch_, service), std::to_string(up));
   }
   for (const MachineWork& machine : machines) machine.note_begin();
+  operation_.expected.had = notes_.all().had;
   work_on(machines, machines);
   finish(machines);
 }
 
+/// Tasks that an earlier run has lost need not come back if the user allows that they are missing.
 void MaintenanceRun::resume(const Machines& machines) {
+  const apply::Action action = reboot_of(machines, true);
+  operation_.show((is_dry_run() ? "It would go on with " : "Going on with ") +
+                  planner::text::enumerate(notes_.all().unfinished));
+  operation_.expected.away = action.nodes;
+  for (const auto& [service, count] : notes_.all().had)
+    if (!operation_.terms.allows("missing:" + service)) operation_.expected.had[service] = count;
+  if (is_dry_run()) return operation_.refuse("this step is not safe now", operation_.outlook_of(action).risks);
+
   Machines left;
   for (const MachineWork& machine : machines)
     if (!machine.is_worked()) left.push_back(machine);
-  for (const MachineWork& machine : left)
-    if (operation_.node(machine.id()).availability != "drain") machine.prepare();
-  work_on(machines, left);
+  if (!left.empty()) {
+    operation_.approve(action);
+    for (const MachineWork& machine : left)
+      if (operation_.node(machine.id()).availability != "drain") machine.prepare();
+    work_on(machines, left);
+  }
   finish(machines);
 }
 
@@ -199,7 +218,7 @@ void MaintenanceRun::take_all() {
     ++batch_;
     if (!is_dry_run()) operation_.settle();
     Names names;
-    const char* skipped = "done already: ";
+    const char* skipped = is_dry_run() ? "done or begun already: " : "done already: ";
     for (const std::string& name : batch) {
       if (is_done(name)) continue;
       const bool is_ready = apply::is_ready(operation_.node(name));
@@ -222,22 +241,18 @@ Message MaintenanceRun::how_to_go_on() const {
 }
 
 void MaintenanceRun::run() {
-  check_progress_file(false);
+  if (notes_.has_file() && !has_progress_of_this_work()) refuse_progress_file();
   const Names unfinished = notes_.all().unfinished;
   const std::unique_ptr<const apply::Evaluation> evaluation = operation_.begin(!unfinished.empty());
-  check_progress_file(true);
+  if (!has_progress_of_this_swarm()) refuse_progress_file();
   std::string order = plan(*evaluation);
   try {
-    if (!unfinished.empty() && !is_dry_run()) {
-      operation_.show("Going on with " + planner::text::enumerate(unfinished));
+    if (!unfinished.empty() && !lacks_consent_to_upgrade()) {
       resume(machines_of(unfinished));
       order = plan(*operation_.evaluate());  // The first order was found for a Swarm that lacked these nodes.
     }
     announce(order);
-    if (is_dry_run()) {
-      operation_.expected.away = reboot_of(machines_of(unfinished), false).nodes;
-      operation_.settle();
-    }
+    if (is_dry_run()) operation_.settle();
     take_all();
     if (!is_dry_run()) restore_policies(operation_);
   } catch (const Error& error) {

@@ -82,15 +82,22 @@ void join_swarm(Operation& operation, const std::string& machine) {
   });
 }
 
+bool has_left(const Operation& operation, const std::string& node_id) {
+  const EngineAnswer answer = ask_engine(operation, operation.link.machine_of(node_id));
+  return answer.state && answer.is("inactive") && answer.state->host_name == operation.node(node_id).hostname;
+}
+
 void leave_swarm(Operation& operation, const std::string& node_id, const Operation::Approval& approve) {
   const std::string machine = operation.link.machine_of(node_id);
   operation.await_swarm("the state of " + machine, [&] {
     return operation.node(node_id).state == "unknown" ? "the Swarm does not know whether " + machine + " is up" : "";
   });
-  if (apply::is_ready(operation.node(node_id)) && !ask_engine(operation, machine).is("inactive")) {
+  const bool is_ready = apply::is_ready(operation.node(node_id));
+  if (is_ready && has_left(operation, node_id)) {
+    approve();
+  } else if (is_ready) {
     operation.await(machine + " to work as a worker", [&] { return trouble_as_member(operation, machine, false); });
-    if (const std::string doubt = doubt_about(operation, node_id); !doubt.empty())
-      throw Error(ExitCode::check_failed, Message("{}", Lines{doubt}));
+    require_machine_of(operation, node_id);
     approve();
     const Outcome outcome = operation.around.run(machine, {"docker", "swarm", "leave"}, kQuestionSeconds);
     if (!outcome.ok())

@@ -124,17 +124,18 @@ Operation::Problems MigrationRun::check_managers() const {
 
 /// A wrong address or login must not stop the run between two steps.
 void MigrationRun::check_machines() {
-  std::set<std::size_t> checked;
+  std::set<std::size_t> hosts;
   for (const MigrationStep& step : plan_.steps) {
-    const bool needs_login = step.action != Action::label && step.action != Action::drain;
-    if (!needs_login || plan_.all.hosts[step.host].down || !checked.insert(step.host).second) continue;
-    if (step.action == Action::join) {
-      check_newcomer(operation_, name_of(step));
-      continue;
-    }
-    const std::string id = operation_.node(name_of(step)).id, doubt = doubt_about(operation_, id);
-    const bool has_left = step.action == Action::leave && ask_engine(operation_, operation_.link.machine_of(id)).state;
-    if (!doubt.empty() && !has_left) throw Error(ExitCode::check_failed, Message("{}", Lines{doubt}));
+    if (step.action != Action::label && step.action != Action::drain) hosts.insert(step.host);
+    const auto& managers = plan_.stages[step.stage].members.up;
+    if (step.action == Action::demote && !is_lost_manager(step)) hosts.insert(managers.begin(), managers.end());
+  }
+  for (const std::size_t index : hosts) {
+    const migration::Host& host = plan_.all.hosts[index];
+    if (!host.from)
+      check_newcomer(operation_, host.known_as);
+    else if (!host.down && (host.to || !has_left(operation_, operation_.node(host.known_as).id)))
+      require_machine_of(operation_, operation_.node(host.known_as).id);
   }
 }
 

@@ -46,6 +46,10 @@ std::string words_of(const Outcome& outcome) {
   return said.substr(said.size() - std::min(said.size(), kLongest));
 }
 
+std::vector<std::string> shell_words(const std::string& machine, const std::string& command) {
+  return {"sh", "-c", command, "sh", machine};
+}
+
 Operation::Operation(const Surroundings& surroundings, const apply::Terms& user_terms,
                      OperationOptions operation_options, Streams& streams)
     : around(surroundings),
@@ -196,15 +200,12 @@ void Operation::change_node(const std::string& node_id, const apply::NodeChange&
   change("update the node " + link.machine_of(node_id), next_request, approve);
 }
 
-Outcome Operation::run_shell(const std::string& machine, const std::string& command, double limit) const {
-  return around.run(machine, {"sh", "-c", command, "sh", machine}, limit);
-}
-
 void Operation::await_checks(const std::string& node_id) {
   const std::string machine = link.machine_of(node_id);
   await("the check to pass on " + machine, [&]() -> std::string {
     for (const std::string& check : options.checks)
-      if (const Outcome outcome = run_shell(machine, check, options.timeout); !outcome.ok()) return words_of(outcome);
+      if (const Outcome outcome = around.run(machine, shell_words(machine, check), options.timeout); !outcome.ok())
+        return words_of(outcome);
     return "";
   });
 }

@@ -30,6 +30,9 @@ struct OperationOptions {
 /// Returns what a command has printed, or how it has ended.
 std::string words_of(const Outcome& outcome);
 
+/// Returns the words that run a command of the user with sh, which gets the machine's name as $1.
+std::vector<std::string> shell_words(const std::string& machine, const std::string& command);
+
 class Operation {
  public:
   using Problems = std::vector<planner::apply::Problem>;
@@ -83,8 +86,6 @@ class Operation {
               const Approval& approve = {});
   void change_node(const std::string& node_id, const planner::apply::NodeChange& change, const Approval& approve = {});
 
-  /// Runs a command of the user with sh, which gets the machine's name as $1.
-  Outcome run_shell(const std::string& machine, const std::string& command, double limit) const;
   void await_checks(const std::string& node_id);
   void await_members(const std::vector<planner::apply::Member>& members);
 

@@ -43,6 +43,21 @@ bool listen_to(Child& child) {
 
 }  // namespace
 
+int follow_program(const Command& command, const TakeLine& take) {
+  Child child(command);
+  child.end_input();
+  for (bool has_ended = false; !has_ended;) {
+    has_ended = listen_to(child);
+    for (std::string* text : {&child.outcome().out, &child.outcome().err}) {
+      const std::size_t complete = has_ended ? text->size() : text->rfind('\n') + 1;
+      std::istringstream lines(text->substr(0, complete));
+      for (std::string line; std::getline(lines, line);) take(line);
+      text->erase(0, complete);
+    }
+  }
+  return child.outcome().code;
+}
+
 SshSession::SshSession(const planner::model::Network& network, const std::vector<MachineAddresses>& machines,
                        const SshOptions& options)
     : finder_(finder_command(network, machines, options), {.outlives_us = true, .without_terminal = true}) {

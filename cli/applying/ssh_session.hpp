@@ -11,6 +11,9 @@
 namespace cli {
 inline namespace applying {
 
+/// Does what Surroundings::follow describes.
+int follow_program(const Command& command, const TakeLine& take);
+
 /// The connections to the machines are shared while this object exists.
 class SshSession {
  public:

@@ -16,10 +16,10 @@ namespace {
 class Connections {
  public:
   Connections(const std::string& context, SshOptions options)
-      : context_(context), options_(std::move(options)), first_(context) {}
+      : context_(context), options_(std::move(options)) {}
 
   Engine& engine_of(const std::string& machine) {
-    if (machine.empty()) return first_;
+    if (machine.empty()) return first_ ? *first_ : first_.emplace(context_);
     if (!other_ || other_name_ != machine)
       other_.emplace(ssh().command_on(machine, {"docker", "system", "dial-stdio"}));
     other_name_ = machine;
@@ -44,8 +44,7 @@ class Connections {
   std::string context_;
   SshOptions options_;
   std::optional<SshSession> ssh_;
-  Engine first_;
-  std::optional<Engine> other_;
+  std::optional<Engine> first_, other_;
   std::string other_name_;
 };
 
@@ -63,6 +62,9 @@ Surroundings real_surroundings(const std::string& context, const SshOptions& ssh
     Command command = all->ssh().command_on(machine, words);
     command.limit = limit;
     return run_program(command);
+  };
+  around.follow = [all](const std::string& machine, const std::vector<std::string>& words, const TakeLine& take) {
+    return follow_program(all->ssh().command_on(machine, words), take);
   };
   around.join = [all](const std::string& machine, const std::string& token, const std::string& manager) {
     return run_program(all->ssh().join_command(machine, token, manager));

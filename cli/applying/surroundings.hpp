@@ -21,6 +21,8 @@ struct MachineAddresses {
 /// The exit code of ssh if it cannot connect, or loses its connection.
 inline constexpr int kNoConnection = 255;
 
+using TakeLine = std::function<void(const std::string&)>;
+
 struct Surroundings {
   /// Sends requests to the engine of a machine, as Engine::ask does. An empty name means that of the Docker context.
   std::function<std::vector<HttpReply>(const std::string& machine, std::span<const HttpRequest>)> ask;
@@ -32,6 +34,8 @@ struct Surroundings {
       find_ways;
   /// Runs a command on a machine, for at most `limit` seconds.
   std::function<Outcome(const std::string& machine, const std::vector<std::string>& words, double limit)> run;
+  /// Runs a command without a time limit, hands over each line of its output as it comes, and returns its exit code.
+  std::function<int(const std::string& machine, const std::vector<std::string>& words, const TakeLine&)> follow;
   /// Lets a machine join as a drained worker, through the manager at "ADDRESS:PORT".
   std::function<Outcome(const std::string& machine, const std::string& token, const std::string& manager)> join;
   std::function<double()> now = process::now;

@@ -43,7 +43,7 @@ bool SwarmLink::look_through(const std::string& machine) {
     for (std::string* body : {&answers.nodes, &answers.info, &answers.services, &answers.tasks, &answers.networks})
       *body = std::move(reply++->body);
     std::optional<planner::apply::Present> read = planner::apply::read_present(std::move(answers));
-    if (read && (!present_ || present_->swarm.id == read->swarm.id)) {
+    if (read && !read->swarm.id.empty() && (!present_ || present_->swarm.id == read->swarm.id)) {
       present_ = std::move(read);
       manager_ = machine;
       return true;

@@ -205,9 +205,9 @@ void Workload::add_eligible_node(const TrackedService& running, Effect& effect) 
       !application::may_leave_data(part))
     return;
   const bool pinned = std::ranges::any_of(running.service->constraints, stackfile::picks_nodes);
-  if (pinned && part.members.up > 0 && part.optional < model::Optional::declared)
-    effect.unpinned.push_back(running.name);
-  else
+  if (pinned && part.optional < model::Optional::declared)
+    (part.members.up > 0 ? effect.unpinned : effect.starting_empty).push_back(running.name);
+  if (!pinned || part.members.up == 0 || part.optional >= model::Optional::declared)
     effect.cautions.push_back(fmt::format("{} may then start on this node without its data", running.name));
 }
 
@@ -238,8 +238,11 @@ void Workload::add_waiting_data(std::size_t host, Effect& effect) const {
     if (part.members.up >= part.members.total || running.service->listed || !application::may_leave_data(part))
       continue;
     if (running.constraints.empty() || !docker::may_run(nodes_[host].attributes, running.constraints)) continue;
-    (part.optional >= model::Optional::declared ? effect.cautions : effect.stops)
-        .push_back(fmt::format("a task of {} waits for a node, and its data may be on this one", running.name));
+    if (running.service->is_global())  // No task of it waits.
+      effect.data.push_back(running.name);
+    else
+      (part.optional >= model::Optional::declared ? effect.cautions : effect.stops)
+          .push_back(fmt::format("a task of {} waits for a node, and its data may be on this one", running.name));
   }
 }
 

@@ -44,6 +44,8 @@ struct Effect {
   /// Constraints tie these services to another node, which has their data. After the change, such as adding the label
   /// db=true, this node meets the constraints too, so a task could start here without the data.
   std::vector<std::string> unpinned = {};
+  /// The same holds for these services, whose tasks all wait for a node. `cautions` has a message for each.
+  std::vector<std::string> starting_empty = {};
   /// These user-declared quorums have a member on this machine, which leaves the Swarm.
   std::vector<std::string> quorums = {};
   /// If true, some part in `stops` may keep working, depending on where Swarm has placed its tasks.

@@ -58,7 +58,8 @@ class OutlookFinder {
     for (const auto& [name, service] : present_.swarm.services)
       if (loses_task(service)) add_service(service);
     for (const Store& store : find_stores(present_, evaluation_)) add_store(store);
-    if (terms_.spec != nullptr && !outlook_.stopped.empty()) add_unfound_quorums(*terms_.spec);
+    // The target of a migration may have services that are still to be deployed.
+    if (terms_.spec != nullptr && !action_.change && !outlook_.stopped.empty()) add_absent_services(*terms_.spec);
     return std::move(outlook_);
   }
 
@@ -72,12 +73,13 @@ class OutlookFinder {
   application::Outcome outcome_of(const Part& part, const std::vector<std::string>& services) const;
   bool loses_last_replica(const ServiceMoves& moves) const;
   void add_service(const deploy::RunningService& service);
+  bool loses_unmounted_data(const Part& part) const;
   void add_data(const ServiceMoves& moves);
   void add_restarts(const ServiceMoves& moves, const UpdateRules& rules);
   void ask_for_update(const ServiceMoves& moves, const std::string& why);
   void add_store(const Store& store);
   void add_quorum(const Store& store, const Part& part);
-  void add_unfound_quorums(const migration::Side& spec);
+  void add_absent_services(const migration::Side& spec);
 
   const Present& present_;
   const Evaluation& evaluation_;
@@ -101,6 +103,13 @@ void OutlookFinder::add_effect(const NodeChange& change) {
   if (effect_.harms_a_part())
     outlook_.risks.push_back({"", fmt::format("{} cannot be changed, because {}.", nodes_, changes::harm_of(effect_)),
                               "Move these services and their data to nodes that stay, or remove them."});
+  if (workload.state(host).availability == model::Availability::drain)
+    for (const std::string& name : effect_.data)
+      add_risk("data:" + name, fmt::format("{} may have left its data on {}.", name, nodes_), "First save that data.");
+  for (const std::string& name : effect_.starting_empty)
+    add_risk("data:" + name,
+             fmt::format("{} waits for the node with its data, and would start empty on {}.", name, nodes_),
+             "Bring that node back, or first copy the data.");
   for (const std::string& name : effect_.sealed)
     add_risk(name, fmt::format("A new task of {} may stay sealed.", name),
              "First see that a task on another node serves.");
@@ -148,7 +157,7 @@ void OutlookFinder::add_service(const deploy::RunningService& service) {
   const std::string& name = service.name();
   outlook_.stopped.insert(name);
   const ServiceMoves* found = evaluation_.moves_of(name);
-  if (found == nullptr) {
+  if (found == nullptr || found->requirement == ServiceRequirement::job) {
     add_risk(name, fmt::format("A run of {} on {} would be stopped.", name, nodes_), "Wait until it has ended.");
     return;
   }
@@ -169,9 +178,17 @@ void OutlookFinder::add_service(const deploy::RunningService& service) {
     outlook_.moves_first.push_back(rules.update());
 }
 
+/// A member gets its data back from the others, as long as they are tested and keep their majority.
+bool OutlookFinder::loses_unmounted_data(const Part& part) const {
+  if (!part.quorum) return part.service.data.unmounted;
+  const model::DataQuorum& quorum = evaluation_.cluster().quorums[*part.quorum];
+  return (part.service.data.unmounted || part.keeps_data_in_memory()) &&
+         quorum.replication != model::Replication::no_data &&
+         (terms_.allows("unchecked:" + quorum.id) || terms_.allows("quorum:" + quorum.id));
+}
+
 void OutlookFinder::add_data(const ServiceMoves& moves) {
-  const Part& part = evaluation_.application.parts[moves.part];
-  if (part.service.data.unmounted && !part.is_member())
+  if (loses_unmounted_data(evaluation_.application.parts[moves.part]))
     add_risk("data:" + moves.name,
              fmt::format("{} has its data in no mount, so it would lose it with its task on {}.", moves.name, nodes_),
              "Save the data, and mount a volume for it.");
@@ -189,7 +206,7 @@ void OutlookFinder::add_restarts(const ServiceMoves& moves, const UpdateRules& r
     if (moves.no_restarts)
       add_risk(moves.name, fmt::format("Swarm would not replace the task of {} on {}.", moves.name, nodes_),
                "Give it the restart condition any.");
-  } else if (action_.moves_first && moves.replicas > 1 && moves.requirement < ServiceRequirement::job &&
+  } else if (action_.moves_first && moves.replicas > 1 && moves.requirement != ServiceRequirement::optional &&
              !rules.may_force_for_restarts()) {
     ask_for_update(moves,
                    fmt::format("The restart policy of {} may leave a drained task without a replacement", moves.name));
@@ -247,17 +264,17 @@ void OutlookFinder::add_quorum(const Store& store, const Part& part) {
              "If that member runs elsewhere, declare the quorum with all its members under [quorums] in the spec.");
 }
 
-/// Such a quorum is not protected. The target of a migration may have one that is still to be deployed.
-void OutlookFinder::add_unfound_quorums(const migration::Side& spec) {
-  for (const model::DataQuorum& quorum : spec.cluster.quorums) {
-    std::vector<std::string> absent;
-    for (const std::string& service : quorum.services)
-      if (std::string name = model::name_in_swarm(spec.cluster, service); !present_.swarm.services.contains(name))
-        absent.push_back(std::move(name));
-    if (quorum.assumed || (action_.change && absent.size() == quorum.services.size())) continue;
-    for (const std::string& name : absent)
+/// The service may run under another name, and so without what the spec declares about it.
+void OutlookFinder::add_absent_services(const migration::Side& spec) {
+  std::set<std::string> members;
+  for (const model::DataQuorum& quorum : spec.cluster.quorums)
+    if (!quorum.assumed) members.insert(quorum.services.begin(), quorum.services.end());
+  for (const model::Service& service : spec.cluster.services) {
+    const std::string name = model::name_in_swarm(spec.cluster, service.name);
+    const bool is_declared = members.contains(service.name) || !service.label(model::kDataLabel).empty();
+    if (is_declared && !present_.swarm.services.contains(name))
       add_risk("missing:" + name,
-               fmt::format("The Swarm has no service {}, so the quorum {} of {} cannot be protected.", name, quorum.id,
+               fmt::format("The Swarm has no service {}, so what {} declares about its data has no effect.", name,
                            spec.file),
                "Deploy it, or correct the name of the stack in the spec.");
   }

@@ -10,17 +10,26 @@
 #include "planner/output/report/json/snapshot_json.hpp"
 
 namespace planner::apply {
+namespace {
+
+std::map<std::string, std::size_t> index_of(const std::vector<live::DumpedNode>& nodes) {
+  const auto rank = [&](std::size_t i) {
+    return std::tuple(is_ready(nodes[i]), nodes[i].manager.has_value(), nodes[i].created);
+  };
+  std::map<std::string, std::size_t> index;
+  for (std::size_t i = 0; i < nodes.size(); ++i) {
+    std::size_t& best = index.try_emplace(nodes[i].hostname, i).first->second;
+    if (rank(i) > rank(best)) best = i;
+  }
+  for (std::size_t i = 0; i < nodes.size(); ++i) index[nodes[i].id] = i;
+  return index;
+}
+
+}  // namespace
 
 const live::DumpedNode* Present::find_node(const std::string& name) const {
-  const auto rank = [](const live::DumpedNode& node) {
-    return std::tuple(apply::is_ready(node), node.manager.has_value(), node.created);
-  };
-  const live::DumpedNode* best = nullptr;
-  for (const live::DumpedNode& node : nodes.nodes) {
-    if (node.id == name) return &node;
-    if (node.hostname == name && (best == nullptr || rank(node) > rank(*best))) best = &node;
-  }
-  return best;
+  const auto found = node_index.find(name);
+  return found == node_index.end() ? nullptr : &nodes.nodes[found->second];
 }
 
 bool Present::is_ready(const std::string& node_id) const {
@@ -30,9 +39,10 @@ bool Present::is_ready(const std::string& node_id) const {
 
 std::optional<Present> read_present(deploy::SwarmAnswers answers) {
   std::optional<deploy::Swarm> swarm = deploy::read_swarm(answers);
-  std::optional<live::Dump> nodes = live::read_dump(answers.nodes, "swarm").dump;
+  std::optional<live::Dump> nodes = live::read_dump(answers.nodes, "--live").dump;  // Advice names the file.
   if (!swarm || !nodes) return std::nullopt;
-  return Present{std::move(answers), std::move(*swarm), std::move(*nodes)};
+  std::map<std::string, std::size_t> index = index_of(nodes->nodes);
+  return Present{std::move(answers), std::move(*swarm), std::move(*nodes), std::move(index)};
 }
 
 std::string snapshot_of(const Present& present) {

@@ -1,6 +1,7 @@
 // The running Swarm at one moment, as `labels`, `migrate` and `maintain` see it with --apply.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -15,6 +16,8 @@ struct Present {
   deploy::Swarm swarm;
   /// It has only the nodes, with their states and their votes.
   live::Dump nodes;
+  /// Maps each ID and each host name to an index into those nodes.
+  std::map<std::string, std::size_t> node_index;
 
   /// Takes an ID or a host name. Of several nodes with one name, it means one that is ready, or else a manager.
   const live::DumpedNode* find_node(const std::string& name) const;

@@ -10,6 +10,8 @@ void MaintenanceProgress::remember(const std::string& key, const std::string& va
   const std::string kind = key.substr(0, key.find('/')), name = key.substr(key.rfind('/') + 1);
   if (key == "task") {
     task = value;
+  } else if (key == "swarm") {
+    swarm = value;
   } else if (kind == "was") {
     nodes[name] = {.was = value};
     if (std::ranges::count(unfinished, name) == 0) unfinished.push_back(name);

@@ -1,6 +1,7 @@
 // The file from which `maintain --apply` goes on after an interruption. Each line is KEY VALUE, and a later line
 // replaces an earlier one:
 //   task                 maintain:RELEASE
+//   swarm                the ID of the Swarm
 //   tasks/BATCH/SERVICE  how many of its tasks ran before the batch
 //   was/NODE             the work on the node has begun, and it had this availability
 //   seen/NODE            the boot in which it answered as that node
@@ -8,8 +9,8 @@
 //   boot/NODE            it was told to reboot in this boot
 //   spread/SERVICE       the update that spreads it after this batch has begun
 //   done/BATCH           the work on all nodes that have begun has ended
-// This is version 3. Version 2 has no spread/ lines. Version 1 has no seen/ lines either, and a checksum as its task.
-// Lines of other kinds are ignored.
+// This is version 4. Version 3 has no swarm line, and version 2 no spread/ lines either. Version 1 also lacks the seen/
+// lines, and has a checksum as its task. Lines of other kinds are ignored.
 #pragma once
 
 #include <map>
@@ -25,7 +26,7 @@ struct NodeProgress {
 };
 
 struct MaintenanceProgress {
-  std::string task;
+  std::string task, swarm;
   std::map<std::string, NodeProgress> nodes;
   /// These fields describe the batch that has begun, and not ended.
   std::vector<std::string> unfinished;

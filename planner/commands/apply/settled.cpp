@@ -60,7 +60,7 @@ std::set<std::string> dispensable_services(const Evaluation& evaluation) {
 std::vector<Problem> find_unsettled(const Present& present, const Terms& terms, const Expectation& expected) {
   std::vector<Problem> problems;
   if (const std::string why = live::why_repair_first(present.nodes); !why.empty())
-    problems.push_back({"", "The list of managers is misleading: " + why + "."});
+    problems.push_back({"", "The list of managers is misleading: " + why});
   for (const live::DumpedNode& node : present.nodes.nodes)
     if (!expected.down.contains(node.id) && !expected.away.contains(node.id)) check_node(node, problems);
   for (const auto& [name, service] : present.swarm.services) {

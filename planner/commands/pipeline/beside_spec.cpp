@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "planner/analysis/drift/match_nodes.hpp"
 #include "planner/base/model/service_origin.hpp"
 
 namespace planner::pipeline {
@@ -25,31 +26,58 @@ void adopt_labels(const model::Cluster& planned, live::Dump& dump) {
   }
 }
 
-/// Returns nullopt if the running Swarm has neither the node nor the place of the member.
-std::optional<model::OutsideMember> member_in(const model::Topology& running, const model::Topology& planned,
-                                              const model::OutsideMember& member) {
-  for (const model::NodeIndex node : running.nodes.indices())
-    if (member.node && running.nodes[node].id == planned.nodes[*member.node].id)
-      return model::OutsideMember{std::nullopt, node};
-  const model::PlaceIndex own =
-      member.node ? model::place_of(planned, *member.node) : member.place.value_or(model::PlaceIndex());
-  for (const model::PlaceIndex place : running.places.indices())
-    if (running.places[place].id == planned.places[own].id) return model::OutsideMember{place, std::nullopt};
-  return std::nullopt;
+/// Maps the nodes of the spec to those that run under their names.
+std::map<model::NodeIndex, model::NodeIndex> running_nodes(const model::Topology& planned, const live::Dump& dump,
+                                                           const model::Topology& running) {
+  std::map<std::string, model::NodeIndex> by_name;
+  for (const model::NodeIndex node : running.nodes.indices()) by_name.emplace(running.nodes[node].id, node);
+  std::map<model::NodeIndex, model::NodeIndex> nodes;
+  for (const drift::RunningNode& match : drift::match_nodes(planned, dump).running)
+    if (const auto found = by_name.find(match.name); match.node && found != by_name.end())
+      nodes.emplace(*match.node, found->second);
+  return nodes;
 }
 
-void adopt_quorums(const model::Cluster& planned, model::Cluster& running) {
-  const auto runs = [&](const std::string& name) {
-    return std::ranges::count(running.services, name, &model::Service::name) > 0;
+/// A member on a node that the Swarm lacks is left out. One outside the Swarm counts as up.
+void adopt_members(const model::Topology& planned, const std::map<model::NodeIndex, model::NodeIndex>& nodes,
+                   const model::Topology& running, model::DataQuorum& quorum) {
+  for (const model::OutsideMember& member : std::exchange(quorum.members, {})) {
+    if (!member.node || !planned.pools[planned.nodes[*member.node].pool].in_swarm) {
+      const model::PlaceIndex own =
+          member.node ? model::place_of(planned, *member.node) : member.place.value_or(model::PlaceIndex());
+      const auto same = std::ranges::find(running.places, planned.places[own].id, &model::Place::id);
+      if (same == running.places.end())
+        ++quorum.unseen;
+      else
+        quorum.members.push_back({model::PlaceIndex(static_cast<std::size_t>(same - running.places.begin())), {}});
+    } else if (const auto found = nodes.find(*member.node); found != nodes.end()) {
+      quorum.members.push_back({std::nullopt, found->second});
+    }
+  }
+}
+
+/// Members that do not run still count towards the majority.
+int needed_as_planned(const model::Cluster& planned, const model::DataQuorum& quorum) {
+  int members = quorum.unseen + static_cast<int>(quorum.members.size());
+  for (const model::Service& service : planned.services)
+    if (!service.is_global() && std::ranges::count(quorum.services, service.name) > 0) members += service.count();
+  return quorum.needed_of(members);
+}
+
+void adopt_quorums(const model::Cluster& planned, const live::Dump& dump, model::Cluster& running) {
+  const auto is_absent = [&](const std::string& name) {
+    return std::ranges::count(running.services, name, &model::Service::name) == 0;
   };
   for (model::DataQuorum quorum : planned.quorums) {
+    if (quorum.assumed) continue;
+    quorum.at_least = needed_as_planned(planned, quorum);
     for (std::string& service : quorum.services) service = model::name_in_swarm(planned, service);
-    if (quorum.assumed || !std::ranges::all_of(quorum.services, runs)) continue;
-    for (const model::OutsideMember& member : std::exchange(quorum.members, {}))
-      if (const auto same = member_in(running.topology, planned.topology, member))
-        quorum.members.push_back(*same);
-      else
-        ++quorum.unseen;
+    std::erase_if(quorum.services, is_absent);
+    if (!quorum.members.empty())
+      adopt_members(planned.topology, running_nodes(planned.topology, dump, running.topology), running.topology,
+                    quorum);
+    const auto is_on_node = [](const model::OutsideMember& member) { return member.node.has_value(); };
+    if (quorum.services.empty() && std::ranges::none_of(quorum.members, is_on_node)) continue;
     std::erase_if(running.quorums, [&](const model::DataQuorum& other) {
       return std::ranges::find_first_of(other.services, quorum.services) != other.services.end();
     });
@@ -63,7 +91,7 @@ Opened open_beside_spec(live::Dump dump, const model::Cluster& planned, model::I
   adopt_labels(planned, dump);
   inputs.places.shared.insert(inputs.places.shared.end(), planned.shared.begin(), planned.shared.end());
   Opened opened = open_dump(std::move(dump), inputs);
-  if (opened.cluster) adopt_quorums(planned, *opened.cluster);
+  if (opened.cluster && opened.dump) adopt_quorums(planned, *opened.dump, *opened.cluster);
   return opened;
 }
 

@@ -64,7 +64,8 @@ TEST_CASE("a maintenance goes on from the progress files of all versions") {
 
 TEST_CASE("neither another file nor the progress of another Swarm is taken for the progress") {
   Situation lab(nodes(), {});
-  for (const std::string& text : {spec_of(nodes()), std::string("task maintain:\nwas/x1 active\ndone/1 yes\n")}) {
+  for (const std::string& text : {spec_of(nodes()), std::string("task maintain:\nwas/x1 active\ndone/1 yes\n"),
+                                  std::string("task maintain:\nswarm other\nwas/b1 active\n")}) {
     lab.write("other", text);
     lab.expect(2, with(kReboot, {"--progress", "other"}), "belongs to another Swarm or to other options");
     CHECK(test::read_file("other") == text);
@@ -113,6 +114,17 @@ TEST_CASE("a check that fails after a reboot holds back the next batch, also in 
   CHECK(lab.changed("drain") == "b1 c1 a1 a2");
 }
 
+TEST_CASE("a run that goes on makes its checks before it switches over") {
+  Situation lab(nodes(), pinned_etcd());
+  lab.commands["switch"] = [](Node&) { return 0; };
+  const Words arguments = with(kCheckedReboot, {"--before", "switch"});
+  lab.kill_after("pause a2", arguments);
+  lab.set_up("c2", false);
+  lab.expect(1, with(arguments, {"--dry-run"}), "It would go on with a2");
+  lab.expect(1, arguments, "The node c2 is down");
+  CHECK(lab.changed("switch") == "b1 c1 a1 a2");
+}
+
 TEST_CASE("an upgrade stops where the release has not changed, and leaves out the nodes that have it") {
   Situation lab(nodes(), {});
   lab.swarm.node("b1").engine = "28.5.2";
@@ -132,6 +144,9 @@ TEST_CASE("an upgrade that breaks a service needs consent") {
   lab.expect(1, arguments, "BREAKS: ");
   lab.expect(1, arguments, "--allow upgrade");
   CHECK(lab.swarm.log.empty());
+  lab.kill_after("drain b1", with(arguments, {"--allow=upgrade"}));
+  lab.expect(1, arguments, "--allow upgrade");
+  CHECK(lab.changed("install").empty());
   lab.expect(0, with(arguments, {"--allow=upgrade"}));
 }
 

@@ -201,10 +201,14 @@ TEST_CASE("no node goes down while a task is missing") {
   lab.expect(1, kCheckedReboot, "--allow missing:shop_etcd");
 }
 
-TEST_CASE("a run of a job is not stopped") {
-  Situation lab(nodes(),
-                {{.name = "shop_migrate", .restarts = 0, .start_on = {"b1"}, .labels = {{"swarmplan.once", "true"}}}});
-  lab.expect(1, kReboot, "--allow shop_migrate");
+TEST_CASE("a run of a job is not stopped, although it has a task elsewhere") {
+  const Service job{.name = "shop_migrate",
+                    .replicas = 2,
+                    .restarts = 0,
+                    .start_on = {"b1", "c2"},
+                    .labels = {{"swarmplan.once", "true"}}};
+  Situation lab(nodes(), {job});
+  lab.expect(1, kReboot, "A run of shop_migrate on b1 would be stopped");
   CHECK(lab.swarm.log.empty());
 }
 
@@ -218,6 +222,32 @@ TEST_CASE("members on hosts need a check, and all their nodes") {
   lab.expect(1, with(kCheckedReboot, {"--allow=missing:c2"}), "galera would keep 1");
   lab.set_up("c2", true);
   lab.expect(0, kCheckedReboot);
+}
+
+TEST_CASE("a member on a host counts only while the Swarm has its node, also beside an old entry of that") {
+  Node ghost = nodes("a2").front();
+  ghost.id = "idold";
+  ghost.member = false;
+  Situation lab(nodes() + std::vector{ghost}, {});
+  lab.swarm.quorums["galera"] = {2, {"a2", "b2", "c2"}};
+  lab.write("cluster.toml", spec_of(nodes(), "[quorums.galera]\nmembers = [\"a2\", \"b2\", \"c2\"]\n"));
+  lab.swarm.node("c2").up = lab.swarm.node("c2").listed = false;
+  lab.expect(1, with(kCheckedReboot, {"--allow=missing:a2"}), "Without a2, galera would keep 1");
+}
+
+TEST_CASE("a declared quorum needs the majority of the members that the spec has") {
+  std::string more = "[quorums.votes]\nservices = [\"v1\", \"v2\"]\n";
+  more += "[services.v1]\nimage = \"shop/web:1\"\nreplicas = 3\n[services.v2]\nimage = \"shop/web:1\"\nreplicas = 2\n";
+  Situation lab(nodes(), {one_member_each({.name = "shop_v1", .replicas = 3, .constraints = {kOnWorkers}})});
+  lab.write("cluster.toml", spec_of(nodes(), more));
+  lab.expect(1, with(kCheckedReboot, {"--allow=missing:shop_v2"}),
+             "votes would keep 2 of its 3 members, and it needs 3");
+}
+
+TEST_CASE("members without a mount are not wiped in turn without a check") {
+  std::vector<Service> members = pinned_etcd();
+  for (Service& member : members) member.mounts.clear();
+  Situation(nodes(), members).expect(1, with(kReboot, {"--allow=unchecked:shop_etcd"}), "--allow data:shop_etcd1");
 }
 
 TEST_CASE("a node that is down is left out, and the run says so") {

@@ -34,6 +34,10 @@ TEST_CASE("a dry run of migrate changes nothing, and asks the machines") {
   lab.expect(1, {"migrate", "--dry-run"}, "the machine that answers for a3 has the host name c2");
   lab.reached_as = {{"a1", "c2"}};
   lab.expect(1, kMigrateCall, "the machine that answers for a1 is another node, c2");
+  lab.reached_as = {{"b1", "c1"}};
+  lab.expect(1, kMigrateCall, "the machine that answers for b1 is another node, c1");
+  lab.reached_as = {{"a1", "a3"}};
+  lab.expect(1, kMigrateCall, "the engine of a1 says that its Swarm is inactive");
   CHECK(lab.swarm.log.empty());
 }
 
@@ -69,6 +73,15 @@ TEST_CASE("a global service does not leave its data") {
   lab.expect(1, with(kCheckedMigration, {"--allow=shop_files"}), "--allow data:shop_files");
   lab.accepted_harm = {"data shop_files"};
   lab.expect(0, with(kCheckedMigration, {"--allow=data:shop_files"}), "CAREFUL");
+}
+
+TEST_CASE("a drained node with the data of a global member is removed only with consent") {
+  Situation lab(nodes(), {etcd("shop_etcd", kOnWorkers, std::nullopt)});
+  lab.set_availability("c2", "drain");
+  lab.write("cluster.toml", spec_of(nodes("a1* b1* c1* a2 b2")));
+  lab.expect(1, kCheckedMigration, "shop_etcd may have left its data on c2");
+  lab.expect(0, with(kCheckedMigration, {"--allow=data:shop_etcd"}));
+  CHECK(lab.changed("remove") == "c2");
 }
 
 TEST_CASE("a node with the only copy of a global service's data is not removed") {
@@ -120,6 +133,17 @@ TEST_CASE("a label that pins data does not come to a second node") {
   lab.expect(1, {"migrate", "--allow=data:shop_db", "--allow=shop_db"}, "could then start there without its data");
   CHECK(lab.swarm.node("a2").labels.contains("db"));
   CHECK_FALSE(lab.swarm.node("b2").labels.contains("db"));
+}
+
+TEST_CASE("a database that waits for its node does not start on one that gets its label") {
+  Situation lab(nodes("a1* b1* c1* b2") + nodes("a2", {{"db", "yes"}}) + outside("c2"),
+                {with_volume({.name = "shop_db", .image = "postgres:16", .constraints = {"node.labels.db == yes"}})});
+  lab.set_up("a2", false);
+  SUBCASE("a node of the Swarm") {
+    lab.write("cluster.toml", spec_of(nodes("a1* b1* c1*") + nodes("b2", {{"db", "yes"}})));
+  }
+  SUBCASE("a new node") { lab.write("cluster.toml", spec_of(nodes("a1* b1* c1* b2") + nodes("c2", {{"db", "yes"}}))); }
+  lab.expect(1, kMigrateCall, "shop_db waits for the node with its data, and would start empty");
 }
 
 TEST_CASE("a task of a service that may be sealed is stopped only while the others pass a check") {

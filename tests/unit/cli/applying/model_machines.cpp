@@ -176,6 +176,11 @@ Surroundings Machines::surroundings() {
   around.refuse = [](const HttpReply&) {};
   around.find_ways = [](const auto&...) {};
   around.run = [this](const std::string& name, const Words& words, double) { return run_on(machine(name), words); };
+  around.follow = [this](const std::string& name, const Words& words, const TakeLine& take) {
+    const Outcome outcome = run_on(machine(name), words);
+    take(outcome.out + outcome.err);
+    return outcome.code;
+  };
   around.join = [this](const std::string& name, const std::string& token, const std::string& manager) {
     Outcome outcome;
     if (token == "TOKEN" && manager.ends_with(":2377") && machine(name).up)

@@ -99,13 +99,14 @@ std::string disturb(Dice& dice, Swarm& swarm) {
   Node& node = dice.one_of(swarm.nodes);
   Service& service = dice.one_of(swarm.services);
   Task& task = dice.one_of(swarm.tasks);
-  const std::string what =
-      dice.word({"dies", "dies", "dies", "role", "availability", "crash", "add", "label", "remove", "unpin", "mount"});
+  const std::string what = dice.word(
+      {"dies", "dies", "dies", "role", "availability", "crash", "add", "label", "remove", "unpin", "mount", "gone"});
   std::string event = fmt::format("{} {} {} at change {}", what, node.name, service.name, swarm.log.size());
   swarm.by_others([&] {
     ++node.version;
     if (what == "dies") node.back_at = dice.percent(50) ? 0 : swarm.now + 5 + dice.below(75);
     if (what == "dies") node.up = false;
+    if (what == "gone" && node.role == "worker") node.up = node.listed = false;
     if (what == "role") node.role = node.role == "manager" ? "worker" : "manager";
     if (what == "availability") node.availability = dice.word({"active", "drain"});
     if (what == "label") node.labels["etcd"] = dice.word({"yes", "no"});
@@ -178,7 +179,11 @@ class RandomRun {
       lab.write("cluster.toml", spec_of(random_target(dice_, lab.swarm, is_plain_)));
       return {"migrate", "--check=synced"};
     }
-    if (dice_.percent(50)) lab.write("cluster.toml", spec_of({lab.swarm.nodes.begin(), lab.swarm.nodes.end()}));
+    const std::vector<Node> all(lab.swarm.nodes.begin(), lab.swarm.nodes.end());
+    if (dice_.percent(50)) {
+      lab.swarm.quorums["galera"] = {2, {"a1", "b2", "c2"}};
+      lab.write("cluster.toml", spec_of(all, "[quorums.galera]\nmembers = [\"a1\", \"b2\", \"c2\"]\n"));
+    }
     const std::vector<Words> works{{"--reboot"}, {"--run=install 29.2.1"}, {"--run=install 29.2.1", "--reboot"}};
     return with({"maintain", "--check=synced"}, dice_.one_of(works));
   }

@@ -13,6 +13,7 @@ class SshLab {
   SshLab()
       : engine_("/nodes) reply '" + nodes_json(swarm_) + "' ;;\n/info) reply '" + info_json(swarm_.node("a1")) +
                 "' ;;\n") {
+    engine_.add_program("logins", "");
     engine_.add_program("ssh", R"sh(
 case $* in
   -V* | -G*) exit 1 ;;
