@@ -6,8 +6,8 @@
 #include <iterator>
 #include <utility>
 
+#include "planner/commands/apply/action_outlook.hpp"
 #include "planner/commands/apply/label_data.hpp"
-#include "planner/commands/apply/outlook.hpp"
 #include "planner/commands/deploy/refusals.hpp"
 
 namespace planner::apply {
@@ -115,6 +115,11 @@ void add_stranded(const Present& present, const LabelChanges& changes, std::vect
                                       "First deploy it with constraints that the new labels meet too."));
 }
 
+bool has_data_in_mounts(const deploy::RunningService& service, const Terms& terms) {
+  const deploy::ServiceData data = data_of(service, terms);
+  return !data.stored.mounts.empty() && !data.kept.unmounted;
+}
+
 /// risks_for_data() judges mounts by the labels after all steps, and add_stranded() the nodes that are left. The
 /// outlook sees only one step, after which a pin may be on no node.
 void add_risks_of_outlook(const Present& present, const Terms& terms, const Outlook& outlook,
@@ -125,7 +130,7 @@ void add_risks_of_outlook(const Present& present, const Terms& terms, const Outl
     const deploy::RunningService* service = present.swarm.find_service(what.substr(what.find(':') + 1));
     if (service != nullptr && what == service->name())
       risks.push_back(interruption_of(what, risk.message, risk.fix));
-    else if (service == nullptr || !what.starts_with("data:") || data_of(*service, terms).stored.mounts.empty())
+    else if (service == nullptr || !what.starts_with("data:") || !has_data_in_mounts(*service, terms))
       risks.push_back(risk);
   }
   for (const Member& member : outlook.others)

@@ -430,7 +430,7 @@ stopped() {
 
 bootstrap() {
   local name
-  declare -gA state=() is_manager=() node_id=() own_name=() host_name=() ready_id=() availability=() lost_manager=()
+  declare -gA state=() is_manager=() node_id=() own_name=() host_name=() ready_id=() availability=() lost_manager=() gone=()
   control='' avoided_pool='' at=0 total=$((2 + 2 * ${#machines[@]}))
   [[ -z $ingress_mtu ]] || total=$((total + 1))
   check_addresses

@@ -33,7 +33,9 @@ Shell program_call(const rules::Facts& facts, const ProgramCall& call) {
   script += Shell("# It calls `swarmplan {}` with the spec of this plan, and passes on all arguments.\n", call.command);
   script += embedded::call_program_sh::head;
   script += Shell("self={}.sh\n", call.command);
-  if (deployment::spec_name(facts) == "SPEC") return script + embedded::call_program_sh::without_spec;
+  if (deployment::spec_name(facts) == "SPEC")
+    return script + Shell("call={}\n", "swarmplan " + call.command + " FILE" + call.options.text()) +
+           embedded::call_program_sh::without_spec;
   script += embedded::call_program_sh::start;
   script += Shell("spec={} way={}\n", facts.file, facts.spec_from_plan);
   script += embedded::call_program_sh::folder;

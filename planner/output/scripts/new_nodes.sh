@@ -102,6 +102,7 @@ update() {
 set_up() {
   local label own_labels options=()
   step "$1: ${would}set its labels, and availability to ${wanted[$1]}"
+  [[ -z ${gone[$1]-} ]] || complain "note: $1 is also the host name of a node that is gone: docker node rm${gone[$1]}"
   find_labels "$1"
   for label in "${own_labels[@]}"; do
     is_held_back "$1" "$label" || options+=(--label-add "$label")

@@ -186,7 +186,7 @@ class Plans(InOwnFolder):
         write("cluster.toml", own + web.format("stacks.blog.", "b"))
         swarmplan("plan")
         self.assertEqual(read("plan/stack.yml"), before)
-        self.assertEqual(set(re.findall(r"zone-of-[\w.]+", read("plan/labels.sh"))),
+        self.assertEqual(set(re.findall(r"zone-of-[\w.]+", read("plan/bootstrap.sh"))),
                          {"zone-of-web", "zone-of-blog.web"})
 
     def test_a_link_in_place_of_the_folder_of_stacks_is_refused(self):

@@ -10,6 +10,7 @@ from pathlib import Path
 
 SWARMPLAN = os.path.abspath(sys.argv[1])
 TOP = Path(__file__).resolve().parents[3]
+CALLERS = "deploy.sh", "labels.sh"  # They only call the program.
 END_OF_PLAN = "\n# ==== The plan ends here."
 THREE = "[fra.a]\nmanagers = 3\nworkers = 2\n"
 
@@ -138,15 +139,9 @@ class Plans(InFolder):
         for number, spec in enumerate(["examples/edge/network.toml", "tests/engines/network/whole_plan.toml",
                                        "examples/appwrite/decentralized/cluster.toml", "examples/three-zones.toml"]):
             swarmplan("plan", str(TOP / spec), "-o", str(number))
-            for script in set(Path(str(number)).glob("*.sh")) - {Path(str(number), "deploy.sh")}:
+            for script in set(Path(str(number)).glob("*.sh")) - {Path(str(number), name) for name in CALLERS}:
                 scripts.setdefault(script.name, []).append(script.read_text())
-        dump = str(sorted((TOP / "tests/data/golden/live").glob("*.json"))[0])
-        for head in ["", f"cluster.swarm_id = '{'a' * 25}'\nnetwork.ssh_user = 'ops'\n"]:
-            Path("old.toml").write_text(head + THREE)
-            printed = subprocess.run([SWARMPLAN, "drift", "old.toml", dump, "--format", "sh"], capture_output=True,
-                                     text=True)
-            scripts.setdefault("drift", []).append(printed.stdout)
-        self.assertEqual(len(scripts), 7)
+        self.assertEqual(len(scripts), 5)
         for name, texts in scripts.items():
             with self.subTest(name):
                 self.assertEqual({text.count(END_OF_PLAN) for text in texts}, {1})

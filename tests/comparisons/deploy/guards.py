@@ -131,7 +131,7 @@ class LocalData(OnSwarm):
                     lost = next(part for part in parts if part["id"] == "shop_db")["data_lost"]
                     self.assertEqual((lost["node"] != "none", lost["zone"] != "none"),
                                      (reach == "node", reach != "all"))
-                    labels = deploy("--dry-run", script="plan/labels.sh", swarm=self.swarm)
+                    labels = deploy("--dry-run", "--allow", "shop_db", script="plan/labels.sh", swarm=self.swarm)
                     self.assertEqual((labels.code, labels.writes), (0 if is_safe else 1, []), labels.output)
             self.swarm.docker("stack", "rm", "shop")
 
@@ -141,6 +141,17 @@ class LocalData(OnSwarm):
         self.refuses("--allow data:shop_db")
         self.deploy(0, "--allow", "data:db", says="without the data that it had on n2")
         self.assertEqual([task.node for task in self.swarm.running()["shop_db"]], ["n3"])
+
+    def test_labels_move_a_pin_only_if_allowed_and_need_no_env_file(self):
+        self.swarm.docker("node", "update", "--label-add", "db=true", "n3")
+        self.swarm.deploy("shop", {"db": database("node.labels.db == true")}, volumes={"data": {}})
+        self.shop('stack.env_file = "absent.env"\ncluster.labels."db=true" = ["n2"]',
+                  db=database("node.labels.db == true"))
+        shell = self.swarm.environment
+        self.assertIn("--allow data:shop_db", swarmplan("labels", "--apply", code=1, shell=shell))
+        self.assertRegex(swarmplan("labels", "--apply", "--allow", "data:db", shell=shell), "labelled n3.*labelled n2")
+        self.assertEqual([task.node for task in self.swarm.running()["shop_db"]], ["n2"])
+        swarmplan("labels", "--apply", code=3)
 
     def test_the_first_worker_does_not_take_the_database(self):
         spec = f'[services.db]\nimage = "postgres:17"\nvolumes = ["data:{ROWS}"]\nwhere = "node.hostname == n2"\n'
@@ -160,7 +171,7 @@ class LocalData(OnSwarm):
         self.deploy(0, "--check", "-c", "shop.yml", "shop")
 
     @without_client
-    def test_drift_leaves_the_data_to_the_operator(self):
+    def test_drift_names_only_commands_that_guard_the_data(self):
         stack = {"services": {"db": database("node.labels.db == true")}}
         stack["services"]["db"]["volumes"] = [{"type": "volume", "source": "data", "target": ROWS}]
         nodes = [{"hostname": host, "labels": {"role": "manager", "region": "fra", "zone": f"fra.{zone}"}}
@@ -169,11 +180,9 @@ class LocalData(OnSwarm):
         write("swarm.json", json.dumps(dumped_nodes({"nodes": nodes}) + dumped_stacks({"shop": stack})))
         self.shop('cluster.labels."db=true" = ["n2"]\ndefaults.managers.availability = "drain"',
                   db=database("node.labels.db == true", image="postgres:18"))
-        steps = run([SWARMPLAN, "drift", "cluster.toml", "swarm.json", "--format", "sh"]).stdout
-        steps = steps.partition("\nplan() {")[2]
-        self.assertEqual(re.findall("^  ((?:node|service) .*)", steps, re.MULTILINE),
-                         ["node n2 --availability drain", "node n3 --availability drain"])
-        self.assertIn("shop_db has local data", steps)
+        found = json.loads(run([SWARMPLAN, "drift", "cluster.toml", "swarm.json", "--format", "json"]).stdout)
+        self.assertEqual(list(dict.fromkeys(each["mend"] for each in found["differences"])),
+                         ["swarmplan migrate --apply", "swarmplan labels --apply", "swarmplan deploy shop_db"])
 
 
 class FirstSpec(OnSwarm):

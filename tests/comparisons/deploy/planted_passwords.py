@@ -182,7 +182,7 @@ class InSwarm(Planted):
         self.assertIn(f'["redis-server","--requirepass","{MASK}","--appendonly","yes"]', read("swarm.json"))
         self.assertEqual(swarmplan("report", "--details", "swarm.json"), with_values)
         self.assertNotIn(MASK, swarmplan("import", "swarm.json"))
-        self.assert_clean([*in_formats("text json sh", "drift", "cluster.toml", "swarm.json"),
+        self.assert_clean([*in_formats("text json", "drift", "cluster.toml", "swarm.json"),
                            ["stack", "--from-live", "shop", "swarm.json"]])
 
     def test_a_mask_is_no_difference_and_no_value(self):

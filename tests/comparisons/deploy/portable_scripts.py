@@ -11,7 +11,7 @@ import re
 import shutil
 import tarfile
 
-from deploy_runs import LAYOUT, SWARMPLAN, InProject, main, read, run, swarmplan, write
+from deploy_runs import InProject, main, read, run, swarmplan, write
 
 TOP = pathlib.Path(__file__).resolve().parents[3]
 # macOS 12.3 has these commands. The scripts may also call docker and ssh.
@@ -42,11 +42,8 @@ class Portable(InProject):
     def scripts(self):
         """Writes a script of each kind that needs bash."""
         swarmplan("plan", str(TOP / "examples/edge/network.toml"), "-o", "plan")
-        write("old.toml", LAYOUT)
-        snapshot = str(TOP / "tests/data/docker_output/28.5/pretty.txt")
-        write("plan/drift.sh", run([SWARMPLAN, "drift", "old.toml", snapshot, "--format", "sh"]).stdout)
-        scripts = sorted(set(glob.glob("plan/*.sh")) - {"plan/deploy.sh"})
-        self.assertEqual([read(each).partition("\n")[0] for each in scripts], ["#!/usr/bin/env bash"] * 7)
+        scripts = sorted(set(glob.glob("plan/*.sh")) - {"plan/deploy.sh", "plan/labels.sh"})
+        self.assertEqual([read(each).partition("\n")[0] for each in scripts], ["#!/usr/bin/env bash"] * 5)
         return scripts
 
     def test_another_shell_names_the_bash_to_install_and_does_nothing_else(self):
@@ -68,12 +65,14 @@ class Portable(InProject):
         lines = {line.strip() for script in self.scripts() for line in read(script).splitlines()}
         self.assertEqual([line for line in lines if ONLY_GNU.search(line) and not line.startswith(("#", *EXEMPT))], [])
 
-    def test_deploy_needs_only_a_posix_shell(self):
+    def test_deploy_and_labels_need_only_a_posix_shell(self):
         self.scripts()
         program("bin/swarmplan", 'echo "$@"')
         os.symlink("plan/deploy.sh", "release")
         done = run(["bin/sh", "release", "--check"], self.shell)
         self.assertEqual((done.stdout, done.stderr), (f"deploy {TOP}/examples/edge/network.toml --check\n", ""))
+        done = run(["bin/sh", "plan/labels.sh"], self.shell)
+        self.assertEqual((done.stdout, done.stderr), (f"labels {TOP}/examples/edge/network.toml --apply\n", ""))
 
     def test_services_reads_the_hosts_and_packs_the_files_with_the_allowed_commands(self):
         swarmplan("plan", str(TOP / "examples/edge/network.toml"), "-o", "plan")

@@ -192,16 +192,19 @@ Surroundings Machines::surroundings() {
 }
 
 Ended Machines::run(std::vector<std::string> arguments) {
-  is_migrating_ = arguments.front() == "migrate";
-  arguments.insert(arguments.end(), {"--apply", "--timeout", "60"});
+  const bool is_labelling = arguments.front() == "labels";
+  is_migrating_ = is_labelling || arguments.front() == "migrate";
+  arguments.emplace_back("--apply");
+  if (!is_labelling) arguments.insert(arguments.end(), {"--timeout", "60"});
   const Arguments parsed = parse_arguments(arguments).arguments.value();
   std::istringstream in;
   std::ostringstream out;
   Streams streams{in, out, out};
   Ended ended;
   try {
-    ended.code = number_of(is_migrating_ ? apply_steps(std::get<MigrateArguments>(parsed), surroundings(), streams)
-                                         : apply_steps(std::get<MaintainArguments>(parsed), surroundings(), streams));
+    ended.code = number_of(is_labelling    ? apply_steps(std::get<PrintArguments>(parsed), surroundings(), streams)
+                           : is_migrating_ ? apply_steps(std::get<MigrateArguments>(parsed), surroundings(), streams)
+                                           : apply_steps(std::get<MaintainArguments>(parsed), surroundings(), streams));
   } catch (const Error& error) {
     out << error.what();
     ended.code = number_of(error.exit_code);

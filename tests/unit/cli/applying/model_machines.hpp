@@ -40,7 +40,7 @@ class Machines {
   std::function<bool(const std::string&)> after_change = [](const std::string&) { return false; };
 
   void write(const std::string& name, const std::string& content) const { folder_.write(name, content); }
-  /// Adds --apply and a timeout of 60 seconds.
+  /// Adds --apply, and a timeout of 60 seconds if the command has one.
   Ended run(std::vector<std::string> arguments);
   /// Returns the names in the entries of the log that begin with this word, separated by blanks.
   std::string changed(const std::string& what) const;

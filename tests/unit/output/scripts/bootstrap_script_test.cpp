@@ -1,7 +1,11 @@
 #include <doctest/doctest.h>
 
+#include <algorithm>
+#include <array>
+
 #include "planner/output/scripts/script_files.hpp"
 #include "tests/support/layout.hpp"
+#include "tests/support/outcome.hpp"
 #include "tests/support/random_cases.hpp"
 #include "tests/support/repository.hpp"
 #include "tests/unit/output/scripts/fake_swarm.hpp"
@@ -82,7 +86,7 @@ TEST_CASE("bootstrap.sh creates the documents' layout, and a second run changes 
   REQUIRE_MESSAGE(first.code == 0, first.output);
   CHECK(has(first.output, "[1/74] look at 36 machines\n  8 of 36 machines asked, 0 did not answer\n"));
   CHECK(has(first.output, "[2/74] init us-west-az-1-manager-1\n[3/74] join us-west-az-3-m"));
-  CHECK(has(first.output, "[74/74] eu-south-az-3-worker-2: set availability to active\n"));
+  CHECK(has(first.output, "[74/74] eu-south-az-3-worker-2: set its labels, and availability to active\n"));
   for (const model::Node& node : cluster.topology.nodes) {
     const model::Pool& pool = cluster.topology.pools[node.pool];
     CHECK(swarm.of_node(node.id, "availability") == (pool.role == model::Role::manager ? "Drain" : "Active"));
@@ -93,9 +97,10 @@ TEST_CASE("bootstrap.sh creates the documents' layout, and a second run changes 
   const std::string calls = swarm.read("calls");
   CHECK(lines_with(calls, "swarm init").size() == 1);
   CHECK(lines_with(calls, "swarm join --token").size() == 35);
-  CHECK(lines_with(calls, "--availability drain").size() == 36);
+  for (const int line : lines_with(calls, "swarm join --token"))
+    CHECK(std::ranges::count(lines_with(calls, "--availability drain"), line) == 1);
   CHECK(lines_with(calls, "swarm join --token").back() < lines_with(calls, "--label-add").front());
-  CHECK(lines_with(calls, "--label-add").back() < lines_with(calls, "--availability active").front());
+  CHECK(std::ranges::includes(lines_with(calls, "--label-add"), lines_with(calls, "--availability active")));
   CHECK(lines_with(calls, "SWMTKN-manager").back() < lines_with(calls, "SWMTKN-worker").front());
 
   const auto before = swarm.state();
@@ -103,7 +108,7 @@ TEST_CASE("bootstrap.sh creates the documents' layout, and a second run changes 
   const Run second = swarm.run(script, "", kOn);
   CHECK(second.code == 0);
   CHECK(has(second.output, "[2/74] us-west-az-1-manager-1 is a member already"));
-  CHECK(has(second.output, "nothing to do: all 36 nodes"));
+  CHECK(has(second.output, "36 of 36 nodes were set up before"));
   CHECK(swarm.state() == before);
   CHECK(swarm.calls("update") + swarm.calls("join") + swarm.calls("init") == 0);
   CHECK(!has(second.output, "note:"));
@@ -206,7 +211,7 @@ TEST_CASE("bootstrap.sh --dry-run changes nothing, before and after a real run")
   const Run bare = swarm.run(bootstrap_of(small()), "--dry-run", kOn);
   CHECK_MESSAGE(bare.code == 0, bare.output);
   CHECK(has(bare.output, "[2/14] would init north-a-manager-1\n[3/14] would join north-b-manager-1\n"));
-  CHECK(has(bare.output, "north-a-worker-1: would set availability to active"));
+  CHECK(has(bare.output, "north-a-worker-1: would set its labels, and availability to active"));
   CHECK(swarm.state() == before);
   REQUIRE(swarm.run(bootstrap_of(small()), "", kOn).code == 0);
   const std::string gone = "nodes/" + swarm.id_of("north-a-worker-2") + "/labels/zone";
@@ -214,8 +219,7 @@ TEST_CASE("bootstrap.sh --dry-run changes nothing, before and after a real run")
   before = swarm.state();
   const Run made = swarm.run(bootstrap_of(small()), "--dry-run", kOn);
   CHECK(made.code == 0);
-  CHECK(has(made.output, "zone=north.a"));
-  CHECK(has(made.output, "1 of 6 nodes would be labelled"));
+  CHECK(has(made.output, "north-a-worker-2 keeps its labels and its availability"));
   CHECK(swarm.state() == before);
 }
 
@@ -226,8 +230,8 @@ TEST_CASE("after a failure at any step, a second run completes the Swarm") {
   REQUIRE(whole.run(script, "", kOn).code == 0);
   for (const std::string& step :
        test::sample_of({"*swarm init*", "*swarm join-token*manager", "192.0.2.4 swarm join*", "192.0.2.5 swarm join*",
-                        "*swarm join-token*worker", "192.0.2.3 swarm join*", "*node inspect*",
-                        "*node update --label-add*id003", "*node update --availability*id004"})) {
+                        "*swarm join-token*worker", "192.0.2.3 swarm join*", "*node update*id000", "*node update*id003",
+                        "*node update*id004"})) {
     CAPTURE(step);
     FakeSwarm swarm;
     add_engines(swarm, small());
@@ -241,6 +245,49 @@ TEST_CASE("after a failure at any step, a second run completes the Swarm") {
     CHECK_MESSAGE(again.code == 0, again.output);
     CHECK(swarm.state() == whole.state());
     CHECK(swarm.calls("swarm init") <= 2);
+  }
+}
+
+TEST_CASE("bootstrap.sh does not change a node that was set up before") {
+  FakeSwarm swarm;
+  add_engines(swarm, small());
+  swarm.write("fail", "*node update*id003");
+  swarm.write("fail_times", "1");
+  REQUIRE(swarm.run(bootstrap_of(small()), "", kOn).code == 1);
+  swarm.write("nodes/id000/availability", "Active");
+  swarm.write("nodes/id001/labels/zone", "elsewhere");
+  swarm.write("nodes/id003/tasks", "task1\n");
+  swarm.write("nodes/id004/availability", "Pause");
+  swarm.write("nodes/id005/labels/own", "yes");
+  const auto before = swarm.state();
+  const Run run = swarm.run(bootstrap_of(small()), "", kOn);
+  CHECK_MESSAGE(run.code == 0, run.output);
+  CHECK(has(run.output, "run labels.sh.\nTo change their availability, run swarmplan migrate --apply."));
+  CHECK(swarm.state() == before);
+}
+
+TEST_CASE("a new node does not get a label that may pin data while another node has it") {
+  const auto spec_with = [](const std::string& workers, const std::string& labelled, const std::string& more) {
+    return cli::test::run({"bootstrap", "-"}, "[cluster.labels]\n'db=true' = [" + labelled +
+                                                  "]\n[fra.a]\nmanagers = { count = 1, address = ['192.168.0.1'] }\n"
+                                                  "workers = " +
+                                                  workers + "\n" + more)
+        .out;
+  };
+  const std::string old = "'fra-a-worker-1'", fresh = "'fra-a-worker-2'";
+  const std::string db = "[services.db]\nimage = 'db:1'\nvolumes = ['data:/data']\nwhere = 'node.labels.db == true'\n";
+  for (const auto& [labelled, services, value] : std::vector<std::array<std::string, 3>>{
+           {fresh, "", ""}, {old + ", " + fresh, db, ""}, {old + ", " + fresh, "", "true"}}) {
+    FakeSwarm swarm;
+    swarm.add_engine("192.168.0.1", "fra-a-manager-1");
+    for (const char* name : {"fra-a-worker-1", "fra-a-worker-2"}) swarm.add_engine(name, name);
+    REQUIRE(swarm.run(spec_with("1", old, services), "", kOn).code == 0);
+    const Run run = swarm.run(spec_with("2", labelled, services), "", kOn);
+    CHECK(run.code == 0);
+    CHECK(swarm.of_node("fra-a-worker-1", "labels/db") == "true");
+    CHECK(swarm.of_node("fra-a-worker-2", "labels/db") == value);
+    CHECK(swarm.of_node("fra-a-worker-2", "labels/zone") == "fra.a");
+    CHECK(has(run.output, "does not get the label db=true, because fra-a-worker-1 has it") == value.empty());
   }
 }
 

@@ -51,15 +51,6 @@ void FakeSwarm::write(const std::string& file, const std::string& text) const {
 
 std::string FakeSwarm::read(const std::string& file) const { return slurp(root_ / file); }
 
-void FakeSwarm::add(const NodeState& node) {
-  const std::string folder = "nodes/" + node.id + "/";
-  write(folder + "hostname", node.host);
-  write(folder + "status", node.status);
-  write(folder + "availability", node.availability);
-  write(folder + "manager", node.manager);
-  write(folder + "address", node.address);
-}
-
 void FakeSwarm::add_engine(const std::string& host, const std::string& name) {
   write("engines/" + host + "/name", name);
 }

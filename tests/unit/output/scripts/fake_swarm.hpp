@@ -11,15 +11,6 @@ struct Run {
   std::string output;  // standard output and error output
 };
 
-struct NodeState {
-  std::string id;
-  std::string host;
-  std::string status = "Ready";
-  std::string address = "192.0.2.1";
-  std::string manager = {};  // "Leader", "Reachable" or empty
-  std::string availability = "Active";
-};
-
 class FakeSwarm {
  public:
   FakeSwarm();
@@ -27,8 +18,6 @@ class FakeSwarm {
   FakeSwarm(const FakeSwarm&) = delete;
   FakeSwarm& operator=(const FakeSwarm&) = delete;
 
-  /// A member of the Swarm.
-  void add(const NodeState& node);
   /// A machine with an engine that is reachable as `host` and reports the host name `name`.
   void add_engine(const std::string& host, const std::string& name);
   void write(const std::string& file, const std::string& text) const;
