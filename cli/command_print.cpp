@@ -29,6 +29,14 @@ ExitCode print_live_stack(const PrintArguments& arguments, Streams& streams) {
   return ExitCode::done;
 }
 
+/// A printed labels.sh may be saved in any folder, so its paths begin at the working folder.
+void start_at_working_folder(planner::model::InputFiles& inputs) {
+  std::error_code failed;
+  inputs.spec_from_plan = std::filesystem::current_path(failed).string();
+  for (planner::model::GivenEnvFile& file : inputs.env_files)
+    if (std::filesystem::is_regular_file(file.name, failed)) file.from_spec = file.name;
+}
+
 }  // namespace
 
 ExitCode apply_steps(const PrintArguments& arguments, const Surroundings& around, Streams& streams) {
@@ -52,8 +60,7 @@ ExitCode command(const PrintArguments& arguments, Streams& streams) {
   planner::text::Sources read;
   planner::model::InputFiles inputs = input_files(read, arguments.variables, {}, bounds_of(arguments.root));
   inputs.only_stack = arguments.stack;
-  if (std::error_code failed; arguments.what == "labels")  // The script may be saved in any folder.
-    inputs.spec_from_plan = std::filesystem::current_path(failed).string();
+  if (arguments.what == "labels") start_at_working_folder(inputs);
   const planner::pipeline::Printed printed = planner::pipeline::print(
       text, file, arguments.what + "-" + (arguments.explain ? "changes" : arguments.format), inputs);
   read[file] = text;

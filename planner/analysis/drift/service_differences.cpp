@@ -154,8 +154,8 @@ Mend ServiceComparison::mend_of(const model::Service& planned, const live::Dumpe
                                commands_.spec));
   if (unstated.empty()) return commands_.deploy(live.name);
   return by_hand(
-      fmt::format("a deploy would remove its {}, which {} omits. Add them, or change and deploy the stack "
-                  "that swarmplan stack --from-live {} prints",
+      fmt::format("a deploy would remove its {}, which {} omits. Add them, or change the stack as it runs: "
+                  "swarmplan stack --from-live {}",
                   text::enumerate(unstated), commands_.spec, text::shell_word(live.stack)));
 }
 

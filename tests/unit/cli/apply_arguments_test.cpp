@@ -43,7 +43,7 @@ TEST_CASE("--apply has no format, and needs a time that is positive") {
   const Project project;
   for (const std::string command : {"migrate", "maintain"}) {
     project.check_refusal({command, "--apply", "--format", "json"}, "--format excludes --apply");
-    project.check_refusal({command, "--live", "--format", "sh"}, "sh is not one of text, json");
+    project.check_refusal({command, "--live", "--format", "sh"}, "use swarmplan " + command + " --apply");
     project.check_refusal({command, "--apply", "--timeout", "0"}, "--timeout: \"0\" is not a whole number");
   }
 }

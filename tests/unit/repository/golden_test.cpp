@@ -132,7 +132,7 @@ void abridge_scripts(const fs::path& plan) {
     if (script.extension() != ".sh") continue;
     CAPTURE(script);
     CHECK(planner::pipeline::has_plan_head(script.filename().string(), read_file(script)));
-    if (script.filename() == "deploy.sh") continue;  // It has only a few lines.
+    if (script.filename() == "deploy.sh" || script.filename() == "labels.sh") continue;  // They have only a few lines.
     CHECK(script_part("shared", script) == script_part("shared", golden_folder(kWholeScripts) / script.filename()));
     std::ofstream(script.string() + ".data") << script_part("data", script);
     fs::remove(script);

@@ -172,10 +172,10 @@ TEST_CASE("without a task, the pin shows where the data is") {
 }
 
 TEST_CASE("a label with the name of a pin is moved only by hand if no service is known for it") {
-  Situation lab(label_on("db-data", "a2"), {});
-  lab.write("cluster.toml", spec_of(label_on("db-data", "b2")));
-  lab.expect(1, kLabelsCall, "docker node update --label-rm db-data ida2");
-  lab.swarm.node("a2").labels.erase("db-data");
+  Situation lab(label_on("shop.db-data", "a2"), {});
+  lab.write("cluster.toml", spec_of(label_on("'shop.db-data'", "b2")));
+  lab.expect(1, kLabelsCall, "docker node update --label-rm shop.db-data ida2");
+  lab.swarm.node("a2").labels.erase("shop.db-data");
   lab.expect(0, kLabelsCall, "1 of 6 nodes labelled");
 }
 

@@ -29,10 +29,14 @@ TEST_CASE("labels.sh calls labels --apply with its spec and env files, from any 
   const std::string expected =
       "<labels><" + in_folder + "my $(spec).toml><--env-file><" + in_folder + "prod.env><--apply><--dry-run><a b>";
   REQUIRE(run({"plan", "my $(spec).toml", "--env-file", "prod.env"}).code == 0);
-  CHECK(shellcheck(read_file(folder.file("plan/labels.sh"))) == "");
   CHECK(call("exec " + in_folder + "plan/labels.sh \"$@\"", "--dry-run 'a b'").output == expected);
   const std::string printed = run({"labels", "my $(spec).toml", "--env-file", "prod.env", "--format", "sh"}).out;
   CHECK(call(printed, "--dry-run 'a b'").output == expected);
+}
+
+TEST_CASE("shellcheck has no findings in labels.sh") {
+  const cli::test::TemporaryFolder folder;
+  CHECK(shellcheck(run({"labels", folder.write("cluster.toml", kSpec), "--format", "sh"}).out) == "");
 }
 
 TEST_CASE("labels.sh of a spec from a pipe says what to do") {
