@@ -181,7 +181,8 @@ void read_spec_and_names(const DeployArguments& arguments, DeployInput& input, S
   const planner::model::Cluster& cluster = values.report.facts.cluster;
   request.shared.insert(request.shared.end(), cluster.shared.begin(), cluster.shared.end());
   add_stacks(values, input);
-  request.spec = planner::deploy::facts_of_spec(values.report.facts.file, values.report.facts.cluster, values.report.facts.stack);
+  request.spec =
+      planner::deploy::facts_of_spec(values.report.facts.file, values.report.facts.cluster, values.report.facts.stack);
   request.command = command_with(specs, arguments);
   input.managers = hosts_of_managers(cluster);
 

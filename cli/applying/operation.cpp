@@ -211,13 +211,11 @@ void Operation::await_checks(const std::string& node_id) {
 }
 
 std::string Operation::fault_of(const apply::Member& member) const {
-  const planner::deploy::RunningService* service = present().swarm.find_service(member.service);
-  if (service == nullptr) return "its service is gone";
   std::vector<std::string> words{"docker", "exec", member.container};
   std::ranges::copy(member.test->command, std::back_inserter(words));
   const Outcome outcome = around.run(link.machine_of(member.node), words, options.timeout);
   if (!outcome.ok()) return words_of(outcome);
-  return member.test->find_fault == nullptr ? "" : member.test->find_fault(*service, outcome.out);
+  return member.test->find_fault == nullptr ? "" : member.test->find_fault(outcome.out);
 }
 
 /// A task that has ended meanwhile is left to the next look at the Swarm.

@@ -15,8 +15,7 @@ namespace {
 
 class Connections {
  public:
-  Connections(const std::string& context, SshOptions options)
-      : context_(context), options_(std::move(options)) {}
+  Connections(const std::string& context, SshOptions options) : context_(context), options_(std::move(options)) {}
 
   Engine& engine_of(const std::string& machine) {
     if (machine.empty()) return first_ ? *first_ : first_.emplace(context_);

@@ -13,7 +13,7 @@ struct MemberTest {
   std::vector<std::string> command;
   /// The member has caught up if the command succeeds and this returns an empty string. Otherwise it returns a clause
   /// such as "it is 30 MiB behind the primary". It is null if the exit code says all.
-  std::string (*find_fault)(const deploy::RunningService& member, const std::string& output) = nullptr;
+  std::string (*find_fault)(const std::string& output) = nullptr;
 };
 
 /// Returns null if the service is not a member in a copy of a recipe.

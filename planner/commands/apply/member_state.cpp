@@ -10,6 +10,8 @@
 #include <sstream>
 #include <vector>
 
+#include "planner/commands/deploy/spec_json.hpp"
+
 namespace planner::apply {
 namespace {
 
@@ -97,7 +99,7 @@ std::string fault_of_redis_server(StatusFields own, StatusFields primary) {
 }  // namespace
 
 /// Only a synchronous standby may take over.
-std::string fault_of_patroni(const deploy::RunningService& /*member*/, const std::string& output) {
+std::string fault_of_patroni(const std::string& output) {
   const OutputLines lines = lines_of_output(output);
   if (lines.size() != 2) return "Patroni's answer cannot be read";
   const deploy::Spec own = deploy::parse_spec(lines.front()), cluster = deploy::parse_spec(lines.back());
@@ -118,7 +120,7 @@ std::string fault_of_patroni(const deploy::RunningService& /*member*/, const std
 }
 
 /// A member also takes clients while it is a donor, and its queue of writes grows.
-std::string fault_of_galera(const deploy::RunningService& /*member*/, const std::string& output) {
+std::string fault_of_galera(const std::string& output) {
   StatusFields status = status_fields(output, '\t');
   if (status["wsrep_cluster_status"] != "Primary") return "it is not in a cluster with a majority";
   if (const std::string& state = status["wsrep_local_state_comment"]; state != "Synced")
@@ -127,7 +129,7 @@ std::string fault_of_galera(const deploy::RunningService& /*member*/, const std:
 }
 
 /// A Sentinel promotes only a replica that it knows, and needs the vote of another Sentinel.
-std::string fault_of_redis(const deploy::RunningService& /*member*/, const std::string& output) {
+std::string fault_of_redis(const std::string& output) {
   constexpr std::string_view kHeading = "# Replication";
   const std::size_t first = output.find(kHeading), second = output.rfind(kHeading);
   if (first == second) return "the answers of its server and its Sentinel cannot be read";

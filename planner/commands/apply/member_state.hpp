@@ -4,18 +4,16 @@
 
 #include <string>
 
-#include "planner/commands/deploy/swarm.hpp"
-
 namespace planner::apply {
 
 /// The output has Patroni's answers for /patroni and for /cluster, on one line each.
-std::string fault_of_patroni(const deploy::RunningService& member, const std::string& output);
+std::string fault_of_patroni(const std::string& output);
 
 /// The output has the line that the member publishes, and then rows of SHOW STATUS.
-std::string fault_of_galera(const deploy::RunningService& member, const std::string& output);
+std::string fault_of_galera(const std::string& output);
 
 /// The output has Sentinel's lists of the primary, the replicas and the other Sentinels. INFO REPLICATION follows, of
 /// that primary and then of the member's own server.
-std::string fault_of_redis(const deploy::RunningService& member, const std::string& output);
+std::string fault_of_redis(const std::string& output);
 
 }  // namespace planner::apply

@@ -195,11 +195,12 @@ std::optional<Problem> other_swarm(const Request& request, const Swarm& swarm) {
 
 std::optional<Problem> unnamed_swarm(const Request& request, const Swarm& swarm) {
   if (!request.spec || request.may_change_services()) return std::nullopt;
-  return Problem{"",
-                 fmt::format("{} has no swarm_id, so this command might change another environment.", request.spec->file),
-                 fmt::format("If {} is a manager of the right Swarm, add this line to the table [cluster]:\n  {}",
-                             swarm.manager, swarm_id_line(swarm)),
-                 {"swarm"}};
+  return Problem{
+      "",
+      fmt::format("{} has no swarm_id, so this command might change another environment.", request.spec->file),
+      fmt::format("If {} is a manager of the right Swarm, add this line to the table [cluster]:\n  {}", swarm.manager,
+                  swarm_id_line(swarm)),
+      {"swarm"}};
 }
 
 Changes plan_wait(const Request& request, const Swarm& swarm) {

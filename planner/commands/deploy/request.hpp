@@ -10,8 +10,8 @@
 
 #include "planner/commands/deploy/stages.hpp"
 #include "planner/commands/deploy/swarm.hpp"
-#include "planner/input/stackfile/stack_file.hpp"
 #include "planner/input/stackfile/stack.hpp"
+#include "planner/input/stackfile/stack_file.hpp"
 
 namespace planner::deploy {
 

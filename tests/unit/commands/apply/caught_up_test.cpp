@@ -65,7 +65,7 @@ std::string patroni_with(const std::map<std::string, Body>& changes) {
                             {"name": "m2", "role": "sync_standby", "state": "streaming", "timeline": 2, "lag": 0},
                             {"name": "m3", "role": "replica", "state": "streaming", "timeline": 2, "lag": 0}]}})");
   for (const auto& [path, value] : changes) answers[Body::json_pointer(path)] = value;
-  return fault_of_patroni({}, answers["own"].dump() + "\n" + answers["cluster"].dump() + "\n");
+  return fault_of_patroni(answers["own"].dump() + "\n" + answers["cluster"].dump() + "\n");
 }
 
 TEST_CASE("a standby of Patroni has caught up if it streams the newest timeline with little lag") {
@@ -112,7 +112,7 @@ std::string redis_with(const std::string& text, const std::string& replacement) 
       "# Replication\r\nrole:master\r\nslave0:ip=10.0.0.2,port=6380,state=online,offset=80,lag=0\r\n"
       "slave1:ip=10.0.0.3,port=6380,state=online,offset=80,lag=0\r\nmaster_replid:5f\r\nmaster_repl_offset:80\r\n"
       "# Replication\r\nrole:slave\r\nmaster_link_status:up\r\nmaster_replid:5f\r\nmaster_repl_offset:95\r\n";
-  return fault_of_redis({}, output.replace(output.find(text), text.size(), replacement));
+  return fault_of_redis(output.replace(output.find(text), text.size(), replacement));
 }
 
 TEST_CASE("a member of Redis has caught up if its server follows the primary, and its Sentinel could replace that") {
@@ -131,7 +131,7 @@ TEST_CASE("a member of Redis has caught up if its server follows the primary, an
 TEST_CASE("an answer that cannot be read never counts as caught up") {
   for (const auto find_fault : {fault_of_patroni, fault_of_galera, fault_of_redis})
     for (const char* output : {"", "\n\n", "{}\n{}\n", "[1]\n7\n", "NOAUTH", "# Replication\n# Replication\n"})
-      CHECK(find_fault({}, output) != "");
+      CHECK(find_fault(output) != "");
 }
 
 }  // namespace
