@@ -46,6 +46,10 @@ std::string words_of(const Outcome& outcome) {
   return said.substr(said.size() - std::min(said.size(), kLongest));
 }
 
+std::vector<std::string> shell_words(const std::string& machine, const std::string& command) {
+  return {"sh", "-c", command, "sh", machine};
+}
+
 Operation::Operation(const Surroundings& surroundings, const apply::Terms& user_terms,
                      OperationOptions operation_options, Streams& streams)
     : around(surroundings),
@@ -196,27 +200,22 @@ void Operation::change_node(const std::string& node_id, const apply::NodeChange&
   change("update the node " + link.machine_of(node_id), next_request, approve);
 }
 
-Outcome Operation::run_shell(const std::string& machine, const std::string& command, double limit) const {
-  return around.run(machine, {"sh", "-c", command, "sh", machine}, limit);
-}
-
 void Operation::await_checks(const std::string& node_id) {
   const std::string machine = link.machine_of(node_id);
   await("the check to pass on " + machine, [&]() -> std::string {
     for (const std::string& check : options.checks)
-      if (const Outcome outcome = run_shell(machine, check, options.timeout); !outcome.ok()) return words_of(outcome);
+      if (const Outcome outcome = around.run(machine, shell_words(machine, check), options.timeout); !outcome.ok())
+        return words_of(outcome);
     return "";
   });
 }
 
 std::string Operation::fault_of(const apply::Member& member) const {
-  const planner::deploy::RunningService* service = present().swarm.find_service(member.service);
-  if (service == nullptr) return "its service is gone";
   std::vector<std::string> words{"docker", "exec", member.container};
   std::ranges::copy(member.test->command, std::back_inserter(words));
   const Outcome outcome = around.run(link.machine_of(member.node), words, options.timeout);
   if (!outcome.ok()) return words_of(outcome);
-  return member.test->find_fault == nullptr ? "" : member.test->find_fault(*service, outcome.out);
+  return member.test->find_fault == nullptr ? "" : member.test->find_fault(outcome.out);
 }
 
 /// A task that has ended meanwhile is left to the next look at the Swarm.

@@ -154,8 +154,8 @@ Mend ServiceComparison::mend_of(const model::Service& planned, const live::Dumpe
                                commands_.spec));
   if (unstated.empty()) return commands_.deploy(live.name);
   return by_hand(
-      fmt::format("a deploy would remove its {}, which {} omits. Add them, or change and deploy the stack "
-                  "that swarmplan stack --from-live {} prints",
+      fmt::format("a deploy would remove its {}, which {} omits. Add them, or change the stack as it runs: "
+                  "swarmplan stack --from-live {}",
                   text::enumerate(unstated), commands_.spec, text::shell_word(live.stack)));
 }
 
@@ -188,7 +188,8 @@ std::vector<std::string> ServiceComparison::not_compared() const {
       other_stacks.insert(service.stack);
   for (const model::StackSource& stack : planned_.stacks) other_stacks.erase(stack.name);
   if (!other_stacks.empty())
-    parts.push_back(fmt::format("the running {} {}, which the spec does not have", other_stacks.size() == 1 ? "stack" : "stacks",
+    parts.push_back(fmt::format("the running {} {}, which the spec does not have",
+                                other_stacks.size() == 1 ? "stack" : "stacks",
                                 text::enumerate({other_stacks.begin(), other_stacks.end()})));
   parts.emplace_back("aliases in networks, options of mounts");
   return parts;

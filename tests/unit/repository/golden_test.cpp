@@ -117,7 +117,8 @@ std::string output_of(const std::string& command) {
   return printed;
 }
 
-/// The one example whose scripts are kept whole. The others keep only their data: see tests/comparisons/golden/script_part.
+/// The one example whose scripts are kept whole. The others keep only their data: see
+/// tests/comparisons/golden/script_part.
 constexpr char kWholeScripts[] = "examples/edge/network.toml";
 
 std::string script_part(const std::string& part, const fs::path& script) {
@@ -132,7 +133,7 @@ void abridge_scripts(const fs::path& plan) {
     if (script.extension() != ".sh") continue;
     CAPTURE(script);
     CHECK(planner::pipeline::has_plan_head(script.filename().string(), read_file(script)));
-    if (script.filename() == "deploy.sh") continue;  // It has only a few lines.
+    if (script.filename() == "deploy.sh" || script.filename() == "labels.sh") continue;  // They have only a few lines.
     CHECK(script_part("shared", script) == script_part("shared", golden_folder(kWholeScripts) / script.filename()));
     std::ofstream(script.string() + ".data") << script_part("data", script);
     fs::remove(script);
