@@ -1,5 +1,5 @@
-"""after_change.py COMMAND CLIENT...: relays the connection of `docker system dial-stdio`. Once the engine has accepted a
-change, and before the caller hears of that, bash runs COMMAND with the request as its input."""
+"""after_change.py COMMAND CLIENT...: relays the connection of `docker system dial-stdio`. Once the engine has accepted
+a change, and before the caller hears of that, bash runs COMMAND with the request as its input."""
 import os
 import select
 import subprocess
