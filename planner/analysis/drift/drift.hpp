@@ -47,9 +47,9 @@ struct Difference {
 };
 
 struct Drift {
-  std::vector<Difference> differences;                             // in the order in which to mend them; by hand last
-  std::vector<std::string> not_compared;                           // whole sentences
-  std::string no_quorum;                                           // why nothing can be changed now; empty if it can
+  std::vector<Difference> differences;    // in the order in which to mend them; by hand last
+  std::vector<std::string> not_compared;  // whole sentences
+  std::string no_quorum;                  // why nothing can be changed now; empty if it can
   std::vector<std::string> down_managers = {}, down_workers = {};  // no differences, but the Swarm is not as planned
 };
 

@@ -188,8 +188,7 @@ std::vector<std::string> ServiceComparison::not_compared() const {
       other_stacks.insert(service.stack);
   for (const model::StackSource& stack : planned_.stacks) other_stacks.erase(stack.name);
   if (!other_stacks.empty())
-    parts.push_back(fmt::format("the running {} {}, which the spec does not have",
-                                other_stacks.size() == 1 ? "stack" : "stacks",
+    parts.push_back(fmt::format("the running {} {}, which the spec does not have", other_stacks.size() == 1 ? "stack" : "stacks",
                                 text::enumerate({other_stacks.begin(), other_stacks.end()})));
   parts.emplace_back("aliases in networks, options of mounts");
   return parts;

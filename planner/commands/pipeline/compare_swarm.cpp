@@ -15,7 +15,8 @@ namespace planner::pipeline {
 
 DriftAnswer find_drift(const NamedText& spec, const NamedText& dump, std::string_view format,
                        const model::InputFiles& inputs, int columns, const std::string& context) {
-  if (std::optional<text::Finding> refused = intake::refuse_kind(spec.text, spec.name, intake::Wanted::spec, "drift")) {
+  if (std::optional<text::Finding> refused =
+          intake::refuse_kind(spec.text, spec.name, intake::Wanted::spec, "drift")) {
     if (intake::kind_of("-", spec.text) == intake::FileKind::dump)
       refused->help = "write the spec first: swarmplan drift cluster.toml swarm.json";
     return {{std::move(*refused)}, {}};

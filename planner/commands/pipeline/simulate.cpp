@@ -70,7 +70,8 @@ void find_moves(const stackfile::Stack& stack, report::Simulated& simulated) {
   for (std::size_t i = 0; i < simulation.parts.size(); ++i)
     if (simulation.parts[i].state == application::State::recovers)
       interrupted.insert(simulated.application.parts[i].id);
-  for (failure::ServiceMoves& service : failure::find_service_moves(simulated.cluster, stack, simulated.application)) {
+  for (failure::ServiceMoves& service :
+       failure::find_service_moves(simulated.cluster, stack, simulated.application)) {
     if (!service.starts_first || !interrupted.contains(service.name)) continue;
     service.name = stackfile::deployed_name(stack.name, service.name);
     simulated.move_first.push_back(std::move(service));

@@ -51,11 +51,12 @@ const Field kClusterFields[] = {
                                 "Labels for single nodes, also counted ones, by their host names: "
                                 "\"etcd=true\" = [\"eu-a-worker-1\", \"eu-b-worker-1\"]."),
 };
-const Record kClusterRecord{"cluster", "The cluster as a whole.",
-                            R"([cluster]
+const Record kClusterRecord{
+    "cluster", "The cluster as a whole.",
+    R"([cluster]
 name = "shop"
 engine = "28.5")",
-                            kClusterFields};
+    kClusterFields};
 
 const Field kDefaultsFields[] = {
     field<&DefaultsSpec::managers>("managers", Shape::record, "Defaults of managers.", {.record = &kDefaultRecord}),
@@ -67,11 +68,12 @@ const Field kDefaultsFields[] = {
     field<&DefaultsSpec::services>("services", Shape::record, "Defaults of service hosts.",
                                    {.record = &kDefaultRecord}),
 };
-const Record kDefaultsRecord{"defaults", "Default values for the pools and nodes of each role.",
-                             R"([defaults]
+const Record kDefaultsRecord{
+    "defaults", "Default values for the pools and nodes of each role.",
+    R"([defaults]
 managers = { memory = "4GiB" }
 workers = { memory = "16GiB" })",
-                             kDefaultsFields};
+    kDefaultsFields};
 
 void add_loss(void* object, Decoded&& value) {
   static_cast<LossSpec*>(object)->counts.push_back({std::move(value.key), {value.integer, value.where}});
@@ -79,12 +81,11 @@ void add_loss(void* object, Decoded&& value) {
 const Field kLossCount{
     "KIND",   Shape::integer, "Number of nodes, zones or other failure domains that fail.", {.min = 1, .max = 1e6},
     add_loss, nullptr};
-const Record kLossRecord{"loss",
-                         "Failures at the same time. The example loses one zone, and one node outside that zone.",
-                         R"([goals]
+const Record kLossRecord{
+    "loss", "Failures at the same time. The example loses one zone, and one node outside that zone.",
+    R"([goals]
 survive_together = [{ zone = 1, node = 1 }]  # needs more than three managers)",
-                         {},
-                         &kLossCount};
+    {}, &kLossCount};
 
 /// "zone" stands for { zone = 1 }.
 constexpr Extra kLosses{.min = 1, .max = 1e6, .shorthand_text = true};
@@ -143,11 +144,12 @@ const Field kAvailabilityFields[] = {
     field<&AvailabilitySpec::places>("places", Shape::record_map, "Applies to one location, by its name in quotes.",
                                      {.record = &kFailureRecord}),
 };
-const Record kAvailabilityRecord{"availability", "How often things fail. Anything without a figure never fails.",
-                                 R"([availability]
+const Record kAvailabilityRecord{
+    "availability", "How often things fail. Anything without a figure never fails.",
+    R"([availability]
 node = { mtbf = "180d", mttr = "2h" }
 zone = { p = 0.0001 })",
-                                 kAvailabilityFields, &kFailureOfLevel};
+    kAvailabilityFields, &kFailureOfLevel};
 
 const Field kLinkFields[] = {
     field<&LinkSpec::between>("between", Shape::texts, "Two or more locations; each pair is linked."),
@@ -170,11 +172,12 @@ const Field kLinkFields[] = {
     field<&LinkSpec::mtbf>("mtbf", Shape::duration, "Mean time between failures.", {.unit = "seconds", .min = 0}),
     field<&LinkSpec::mttr>("mttr", Shape::duration, "Mean time to repair.", {.unit = "seconds", .min = 0}),
 };
-const Record kLinkRecord{"link", "Private routing between locations. Without links, all locations reach each other.",
-                         R"([[links]]
+const Record kLinkRecord{
+    "link", "Private routing between locations. Without links, all locations reach each other.",
+    R"([[links]]
 between = ["eu.west.a", "eu.west.b", "eu.west.c"]
 rtt_ms = 2)",
-                         kLinkFields};
+    kLinkFields};
 
 constexpr std::string_view kVariableTimes[] = {"plan", "deploy"};
 const Grammar kStackVariable{docker::is_variable_name, "the name of a variable, such as \"STACK_NAME\"",
@@ -214,11 +217,12 @@ const Field kStackFields[] = {
         "Paths under which all nodes see the same files, because you mount network storage there.",
         {.grammar = &kAbsolutePath}),
 };
-const Record kStackRecord{"stack", "Where the services come from, and the storage that their nodes share.",
-                          R"([stack]
+const Record kStackRecord{
+    "stack", "Where the services come from, and the storage that their nodes share.",
+    R"([stack]
 compose = "compose.yaml"
 variables = "deploy")",
-                          kStackFields};
+    kStackFields};
 
 const Field kNamedStackFields[] = {
     field<&NamedStackSpec::files>("files", Shape::text_or_texts,
@@ -285,9 +289,9 @@ const Field kNetworkFields[] = {
     field<&NetworkSpec::ssh_keys>("ssh_keys", Shape::text_or_texts,
                                   "Public keys, as in id_ed25519.pub, that cloud-init.yaml gives to ssh_user.",
                                   {.fallback = "the keys that the provider installs", .grammar = &kPublicKey}),
-    field<&NetworkSpec::ssh_user>(
-        "ssh_user", Shape::text, "The user as whom swarmplan and its scripts log in.",
-        {.fallback = "swarm if there are ssh_keys, else as ssh is configured", .grammar = &kUserName}),
+    field<&NetworkSpec::ssh_user>("ssh_user", Shape::text, "The user as whom swarmplan and its scripts log in.",
+                                  {.fallback = "swarm if there are ssh_keys, else as ssh is configured",
+                                   .grammar = &kUserName}),
     field<&NetworkSpec::dispatcher_heartbeat>(
         "dispatcher_heartbeat", Shape::duration,
         "Period of the heartbeat that each node sends to a manager. A node is down after three missed heartbeats.",
@@ -316,11 +320,12 @@ const Field kCheckFields[] = {
     field<&CheckSpec::threshold>("threshold", Shape::integer, "Number of consecutive failures after which it is down.",
                                  {.fallback = "3", .min = 1, .max = 1000}),
 };
-const Record kCheckRecord{"check", "Health check of a load balancer.",
-                          R"([dns]
+const Record kCheckRecord{
+    "check", "Health check of a load balancer.",
+    R"([dns]
 zone = "shop.example"
 check = { path = "/health", port = 443 })",
-                          kCheckFields};
+    kCheckFields};
 
 std::string override_from(void* object, const Decoded& value) {
   static_cast<DnsOverrideSpec*>(object)->first = value.texts;
@@ -329,11 +334,12 @@ std::string override_from(void* object, const Decoded& value) {
 const Field kDnsOverrideFields[] = {
     field<&DnsOverrideSpec::first>("first", Shape::texts, "Regions, or groups of regions.", {.required = true}),
 };
-const Record kDnsOverrideRecord{"override", "The regions that answer first: an array, or this table.",
-                                R"([dns]
+const Record kDnsOverrideRecord{
+    "override", "The regions that answer first: an array, or this table.",
+    R"([dns]
 zone = "shop.example"
-overrides = { FR = { first = ["eu.west"] } })",   kDnsOverrideFields,
-                                nullptr,    override_from};
+overrides = { FR = { first = ["eu.west"] } })",
+    kDnsOverrideFields, nullptr, override_from};
 
 const Field kDnsFields[] = {
     field<&DnsSpec::domain>("domain", Shape::text, "A name that clients resolve, in addition to `records`.",
@@ -372,11 +378,12 @@ const Field kDnsFields[] = {
         {.fallback = "any, without CAA records", .grammar = &kZoneName}),
     field<&DnsSpec::check>("check", Shape::record, "Health check.", {.record = &kCheckRecord}),
 };
-const Record kDnsRecord{"dns", "Sends clients to the nearest load balancer; `swarmplan dns resolve` prints which one.",
-                        R"([dns]
+const Record kDnsRecord{
+    "dns", "Sends clients to the nearest load balancer; `swarmplan dns resolve` prints which one.",
+    R"([dns]
 zone = "shop.example"
 records = ["www", "api"])",
-                        kDnsFields};
+    kDnsFields};
 
 const Field kStorageFields[] = {
     field<&StorageSpec::driver>(
@@ -396,11 +403,12 @@ const Field kStorageFields[] = {
     field<&StorageSpec::uses>("uses", Shape::texts, "What is stored there.",
                               {.fallback = "files, builds and deployments", .choices = kUses}),
 };
-const Record kStorageRecord{"storage", "Where files are stored.",
-                            R"([storage]
+const Record kStorageRecord{
+    "storage", "Where files are stored.",
+    R"([storage]
 driver = "s3"
 bucket = "shop-files")",
-                            kStorageFields};
+    kStorageFields};
 
 const Field kDatabaseFields[] = {
     field<&DatabaseSpec::engine>("engine", Shape::text, "Database engine.",
@@ -422,13 +430,14 @@ const Field kDatabaseFields[] = {
     field<&DatabaseSpec::user>("user", Shape::text, "User name. The password is always a variable at deploy time.",
                                {.fallback = "a variable at deploy time"}),
 };
-const Record kDatabaseRecord{"database", "Where database records are stored.",
-                             R"([database]
+const Record kDatabaseRecord{
+    "database", "Where database records are stored.",
+    R"([database]
 engine = "postgresql"
 hosting = "managed"
 regions = ["eu.west.a", "eu.west.b"]
 failover = "automatic")",
-                             kDatabaseFields};
+    kDatabaseFields};
 
 const Field kQuorumFields[] = {
     field<&QuorumSpec::services>("services", Shape::text_or_texts,
@@ -459,16 +468,13 @@ const Field kServiceResidencyFields[] = {
                                           {.grammar = &kNotEmpty}),
 };
 const Record kServiceResidencyRecord{
-    "residency of a service",
-    "Where one service or data store may keep data: an array of locations, or this table.",
+    "residency of a service", "Where one service or data store may keep data: an array of locations, or this table.",
     R"([services.web]
 image = "nginx:1.27"
 
 [residency]
 services.web = { data = ["eu.west"] })",
-    kServiceResidencyFields,
-    nullptr,
-    residency_from};
+    kServiceResidencyFields, nullptr, residency_from};
 
 const Field kResidencyFields[] = {
     field<&ResidencySpec::data>("data", Shape::texts, "Regions or other locations where data may be.",
@@ -491,10 +497,11 @@ const Field kResidencyFields[] = {
                                   "regions of [database] and its backups.",
                                   {.record = &kServiceResidencyRecord, .shorthand_texts = true}),
 };
-const Record kResidencyRecord{"residency", "Where data may be.",
-                              R"([residency]
+const Record kResidencyRecord{
+    "residency", "Where data may be.",
+    R"([residency]
 data = ["eu"])",
-                              kResidencyFields};
+    kResidencyFields};
 
 constexpr std::string_view kSelectDoc = "Rules to turn on: names of rules or of groups, such as practice, or all.";
 constexpr std::string_view kIgnoreDoc =
@@ -560,9 +567,10 @@ const Field kSpecFields[] = {
     field<&Spec::stacks>("stacks", Shape::record_map, "Several stacks: one table for each.",
                          {.grammar = &kClusterName, .record = &kNamedStackRecord}),
     field<&Spec::network>("network", Shape::record, "Options of `docker swarm init`.", {.record = &kNetworkRecord}),
-    field<&Spec::latency>("latency", Shape::number_table,
-                          "Measured round-trip times: \"eu.west\" = { \"us.east\" = 80 }. The same in both directions.",
-                          {.unit = "milliseconds", .min = 0, .max = 1e6}),
+    field<&Spec::latency>(
+        "latency", Shape::number_table,
+        "Measured round-trip times: \"eu.west\" = { \"us.east\" = 80 }. The same in both directions.",
+        {.unit = "milliseconds", .min = 0, .max = 1e6}),
     field<&Spec::dns>("dns", Shape::record, "Sends clients to the nearest load balancer.", {.record = &kDnsRecord}),
     field<&Spec::storage>("storage", Shape::record, "Where files are stored.", {.record = &kStorageRecord}),
     field<&Spec::database>("database", Shape::record, "Where database records are stored.",
@@ -575,11 +583,11 @@ const Field kSpecFields[] = {
 
 }  // namespace
 
-const Record kFailureRecord{"failure",    "Either p, or mtbf and mttr.",
-                            R"([eu.west]
-availability = { mtbf = "2y", mttr = "4h" })", kFailureFields,
-                            nullptr,      nullptr,
-                            true};
+const Record kFailureRecord{
+    "failure", "Either p, or mtbf and mttr.",
+    R"([eu.west]
+availability = { mtbf = "2y", mttr = "4h" })",
+    kFailureFields, nullptr, nullptr, true};
 const Record kSpecRecord{
     "spec",
     "The sections of a spec. `[networks]`, `[volumes]`, `[secrets]` and `[configs]` mean the same as in a Compose "

@@ -17,8 +17,7 @@ struct LabelGroup {
 /// Returns the groups in order of first appearance. Leaves out pools outside the Swarm and empty pools.
 std::vector<LabelGroup> group_by_labels(const model::Topology& topology);
 
-/// Appends `swarm_id`, and the function `plan`, which calls those of new_nodes.sh with every set of labels and its
-/// nodes.
+/// Appends `swarm_id`, and the function `plan`, which calls those of new_nodes.sh with every set of labels and its nodes.
 void append_label_plan(Shell& script, const model::Cluster& cluster);
 
 }  // namespace planner::scripts

@@ -117,8 +117,7 @@ std::string output_of(const std::string& command) {
   return printed;
 }
 
-/// The one example whose scripts are kept whole. The others keep only their data: see
-/// tests/comparisons/golden/script_part.
+/// The one example whose scripts are kept whole. The others keep only their data: see tests/comparisons/golden/script_part.
 constexpr char kWholeScripts[] = "examples/edge/network.toml";
 
 std::string script_part(const std::string& part, const fs::path& script) {

@@ -5,10 +5,10 @@
 #include <vector>
 
 #include "planner/analysis/edges/edges_after.hpp"
+#include "planner/analysis/failure/service_moves.hpp"
 #include "planner/analysis/failure/forecast.hpp"
 #include "planner/analysis/failure/maintenance.hpp"
 #include "planner/analysis/failure/reboot_order.hpp"
-#include "planner/analysis/failure/service_moves.hpp"
 #include "planner/analysis/failure/simulation.hpp"
 #include "planner/analysis/geodns/countries_after.hpp"
 #include "planner/analysis/geodns/region_load.hpp"
