@@ -40,8 +40,6 @@ swarm_id=''
 
 # The plan: each set of labels, followed by the nodes and pools that have it.
 plan() {
-  shared_paths=()
-  whole_swarm=()
   labelled group=eu region=eu.fra role=manager zone=eu.fra.a
   nodes fra-1
   labelled group=eu region=eu.fra role=loadbalancer zone=eu.fra.a
@@ -100,6 +98,7 @@ plan() {
   nodes syd-4
   labelled group=ap region=ap.syd role=worker zone=ap.syd.b
   nodes syd-5
+  only_first data=accounts
 }
 
 # The machines, in the order in which they join.
@@ -126,8 +125,8 @@ usage() {
 usage: bootstrap.sh [--dry-run] [--hosts FILE]
 
 Creates a Swarm from the machines of the plan. It runs docker swarm init on the first manager, and joins the other
-managers one at a time, then the load balancers and workers. Nodes join drained. It then labels each node and sets
-its availability as in the spec.
+managers one at a time, then the load balancers and workers. Nodes join drained. It then gives each new node its
+labels and its availability. It does not change the other nodes: labels.sh and `swarmplan migrate --apply` do.
 
   --dry-run      check the machines and print the steps, without changing anything
   --hosts FILE   addresses that replace those of the spec, see below. ADDRESS is an IP address that all other machines
@@ -715,38 +714,32 @@ ask_for_swarm_id() {
   reached_manager=${reached_manager//[^[:print:]]/?}
 }
 
-# has_planned_id [WAY-OUT]: fails with a message if the spec names another Swarm. It follows `ask_for_swarm_id`.
-has_planned_id() {
-  if [[ -z $swarm_id || $reached_id == "$swarm_id" ]]; then return 0; fi
+# Fails with a message if the spec names another Swarm.
+is_planned_swarm() {
+  [[ $swarm_id ]] || return 0
+  ask_for_swarm_id
+  [[ $reached_id != "$swarm_id" ]] || return 0
   if [[ $reached_id ]]; then
     complain "nothing was changed: $reached_manager is a manager of the Swarm $reached_id," \
       "but the spec has swarm_id = \"$swarm_id\"."
   else
     complain "nothing was changed: docker info shows no Swarm ID to compare with swarm_id = \"$swarm_id\" in the spec."
   fi
-  complain "Connect to the right Swarm, or correct swarm_id${1:+, or add $1}."
+  complain 'Connect to the right Swarm, or correct swarm_id.'
   return 1
 }
 
-# is_planned_swarm WAY-OUT: it is empty if no option skips the check.
-is_planned_swarm() {
-  [[ $swarm_id ]] || return 0
-  ask_for_swarm_id
-  has_planned_id "$@"
-}
-
 suggest_swarm_id() {
+  ask_for_swarm_id
   if [[ $reached_id && $reached_id != "$swarm_id" ]]; then
     say "To keep the scripts from changing another Swarm, write swarm_id = \"$reached_id\" under [cluster]."
   fi
 }
 
-# The nodes of the Swarm: Ready ones by host name, the others as text, their properties by node id.
-# shellcheck disable=SC2034  # not every script reads all of these
+# The nodes of the Swarm: their IDs by host name, and their properties by ID.
 read_swarm() {
-  declare -gA ready_id=() ready_count=() ready_list=() not_ready=()
-  declare -gA host_name=() manager_status=() availability=() lost_manager=()
-  ready_ids=()
+  declare -gA ready_id=() ready_count=()
+  declare -gA host_name=() manager_status=() availability=() lost_manager=() gone=()
   local list id status available manager host
   list=$(swarm node ls --format '{{.ID}}|{{.Status}}|{{.Availability}}|{{.ManagerStatus}}|{{.Hostname}}') || return 1
   while IFS='|' read -r id status available manager host; do
@@ -755,416 +748,13 @@ read_swarm() {
     manager_status[$id]=$manager
     availability[$id]=${available,,}
     if [[ $status == Ready ]]; then
-      ready_ids+=("$id")
       ready_id[$host]=$id
       ready_count[$host]=$((${ready_count[$host]-0} + 1))
-      ready_list[$host]+=" $id"
     else
-      not_ready[$host]+=" $id is $status"
+      gone[$host]+=" $id"
       [[ -z $manager ]] || lost_manager[$host]+=" $id"
     fi
   done <<<"$list"
-}
-
-# inspect ID...: the address, engine labels and node labels of these nodes.
-inspect() {
-  local field id='' format
-  format='{{$end := "\x00"}}I{{.ID}}{{$end}}A{{.Status.Addr}}{{$end}}'
-  format+='{{range $k, $v := .Description.Engine.Labels}}E{{$k}}={{$v}}{{$end}}{{end}}'
-  format+='{{range $k, $v := .Spec.Labels}}L{{$k}}={{$v}}{{$end}}{{end}}'
-  while IFS= read -r -d '' field; do
-    field=${field#$'\n'}
-    case $field in
-      I*) id=${field#I} ;;
-      A*) address_of[$id]=${field#A} ;;
-      E*=*) field=${field#E} engine_label[$id/${field%%=*}]="=${field#*=}" ;;
-      L*=*) field=${field#L} node_label[$id/${field%%=*}]="=${field#*=}" ;;
-    esac
-  done < <(swarm node inspect --format "$format" "$@")
-}
-
-# ---- The running services. A value that is a list has one entry on each line.
-
-gap=$'\x1f' # stands between the fields of a line
-
-# rows TEMPLATE ARGUMENT...: runs docker with a template in which | ends a field and ; ends a line.
-rows() {
-  local template=${1//|/$gap}
-  swarm "${@:2}" --format "${template//;/'{{println}}'}"
-}
-
-# has_line LIST ENTRY
-has_line() { [[ $'\n'$1 == *$'\n'"$2"$'\n'* ]]; }
-
-# names_of IDS: prints the host names of these nodes.
-names_of() {
-  local id list=''
-  for id in $1; do list+=" or ${host_name[$id]-$id}"; done
-  list=${list//[^[:print:]]/?}
-  printf %s "${list# or }"
-}
-
-running_template='{{$name := .Spec.Name}}service|{{$name}}|{{.ID}}|{{with .Spec.Mode.Replicated}}{{.Replicas}}{{end}};'
-running_template+='labels|{{$name}}|{{index .Spec.Labels "com.docker.stack.namespace"}}|'
-running_template+='{{index .Spec.Labels "swarmplan.data"}};'
-running_template+='{{with .Spec.TaskTemplate.Placement}}{{range .Constraints}}constraint|{{$name}}|{{.}};{{end}}{{end}}'
-running_template+='{{with .Spec.TaskTemplate.ContainerSpec}}{{range .Mounts}}{{if not .ReadOnly}}'
-running_template+='{{.Type}}|{{$name}}|{{.Target}}|{{.Source}}|{{json .VolumeOptions}};{{end}}{{end}}{{end}}'
-
-read_running_services() {
-  declare -gA service_named=() stack_of=() constraints_of=() replicas_of=() stated_reach=() data_of=() reach_of=()
-  local list kind name first second third names=()
-  list=$(swarm service ls --format '{{.Name}}') || return 1
-  for name in $list; do names+=("$name"); done
-  ((${#names[@]})) || return 0
-  list=$(rows "$running_template" service inspect "${names[@]}") || return 1
-  while IFS=$gap read -r kind name first second third; do
-    case $kind in
-      service) service_named[$first]=$name replicas_of[$name]=$second ;;
-      labels) stack_of[$name]=$first stated_reach[$name]=${second,,} ;;
-      constraint) constraints_of[$name]+=$first$'\n' ;;
-      volume | bind) note_mount "$name" "$first" "$second" "$third" ;;
-    esac
-  done <<<"$list"
-}
-
-# has_run STATE ERROR: the task has been started on its node.
-has_run() { [[ $1 == *' '@(Running|Shutdown|Failed|Complete|Orphaned)* || $2 == *'no longer meets'* ]]; }
-
-# read_tasks SERVICE...: sets `runs_on` to their nodes, and `ran_on` to those of ended tasks, the latest first.
-read_tasks() {
-  declare -gA runs_on=() ran_on=()
-  local list task node state error name
-  (($#)) || return 0
-  list=$(rows '{{.Name}}|{{.Node}}|{{.DesiredState}} {{.CurrentState}}|{{.Error}}' \
-    service ps --no-resolve --no-trunc "$@") || return 1
-  while IFS=$gap read -r task node state error; do
-    [[ $task ]] || continue
-    name=${service_named[${task%%.*}]}
-    [[ $node && ${host_name[$node]-} ]] || continue
-    if [[ $state == 'Running Running'* ]]; then
-      runs_on[$name]+=$node$'\n'
-    elif has_run "$state" "$error" && ! has_line "${ran_on[$name]-}" "$node"; then
-      ran_on[$name]+=$node$'\n'
-    fi
-  done <<<"$list"
-}
-
-# ---- The nodes that meet constraints
-
-declare -A platform=()
-
-# Few constraints need the platforms, so they are read on demand.
-read_platforms() {
-  local id both
-  ((${#platform[@]} == 0)) || return 0
-  while IFS=$gap read -r id both; do
-    platform[$id]=$both
-  done < <(rows '{{.ID}}|{{.Description.Platform.OS}}/{{.Description.Platform.Architecture}}' \
-    node inspect "${!host_name[@]}")
-  ((${#platform[@]} == ${#host_name[@]})) || die 'docker node inspect failed, so it is unknown where tasks may run.'
-}
-
-# split_constraint TEXT: sets `key`, `sign` and `value`.
-split_constraint() {
-  local constraint_form='^ *([^ =!]+) *(==|!=) *(.*[^ ]) *$'
-  [[ $1 =~ $constraint_form ]] || return 1
-  key=${BASH_REMATCH[1]} sign=${BASH_REMATCH[2]} value=${BASH_REMATCH[3]}
-}
-
-# meets ID: tests the constraint that was split last. Every node meets one that this script does not know.
-meets() {
-  local own
-  case ${key,,} in
-    node.id) own=$1 ;;
-    node.hostname) own=${host_name[$1]} ;;
-    node.role) if [[ ${manager_status[$1]} ]]; then own=manager; else own=worker; fi ;;
-    node.platform.os) own=${platform[$1]%/*} ;;
-    node.platform.arch) own=${platform[$1]#*/} ;;
-    node.labels.*) own=${node_label[$1/${key#*.*.}]-} ;;
-    engine.labels.*) own=${engine_label[$1/${key#*.*.}]-} ;;
-    *) return 0 ;;
-  esac
-  own=${own#=}
-  if [[ ${own,,} == "${value,,}" ]]; then [[ $sign == '==' ]]; else [[ $sign == '!=' ]]; fi
-}
-
-takes_tasks() { [[ ${availability[$1]} == active && ${ready_list[${host_name[$1]}]-} == *" $1"* ]]; }
-
-# find_nodes CONSTRAINTS: sets `fitting` to the nodes that meet them.
-find_nodes() {
-  local id constraint key sign value left=${!host_name[*]}
-  if [[ ${1,,} == *node.platform.* ]]; then read_platforms; fi
-  while IFS= read -r constraint; do
-    split_constraint "$constraint" || continue
-    fitting=''
-    for id in $left; do
-      if meets "$id"; then fitting+=" $id"; fi
-    done
-    left=$fitting
-  done <<<"$1"
-  fitting=''
-  for id in $left; do fitting+=$id$'\n'; done
-}
-
-# ---- What the options and the paths of a mount say about its data
-
-shared_driver='(^|[^a-z])(nfs|cifs|smb|smbfs|ceph|cephfs|gluster|glusterfs|efs|juicefs|seaweedfs|moosefs|lizardfs|lustre|beegfs)($|[^a-z])|(^|[^a-z])(rbd|azurefile|filestore|netshare|sshfs|rclone|gcsfuse)($|[^a-z])|s3fs'
-zone_driver='(^|[^a-z])(ebs|gce|gcepd|cinder|dobs|azureud|azuredisk|hetzner|hcloud|linode|scaleway)($|[^a-z])'
-shared_type='(^|[^a-z])(nfs|cifs|smb|smbfs|ceph|cephfs|gluster|glusterfs|efs|juicefs|seaweedfs|moosefs|lizardfs|lustre|beegfs)($|[^a-z])'
-system_path='^(/proc|/sys|/boot|/lib/modules|/usr/share/zoneinfo|/usr/bin|/usr/local/bin|/usr/lib/modules|/etc/ssl/certs|/var/lib/docker/containers|/var/lib/containerd)(/|$)|^(/|/etc|/usr|/tmp|/var/tmp|/var/lib/docker|/var/lib/docker/volumes|/etc/localtime|/etc/timezone|/etc/hostname|/etc/hosts|/etc/machine-id|/etc/os-release|/etc/passwd|/etc/group)/?$|^(/dev|/run|/var/run|/var/log)(/|$)|[.]sock$'
-disk_path='^/dev/(.*[^a-z])?(sd|vd|xvd|nvme|disk|mapper|md|loop)|^(/var)?/run/(.*[^a-z])?(media|mnt|mount)'
-settings_file='[^/][.](conf|cnf|cfg|config|ini|toml|yml|yaml|xml|properties|env|hcl|template|tmpl|sh|py|js|lua|php|html|sql|vcl|rules|hjson|pem|crt|cer|key|pub|sock|socket|log)$'
-no_data_target='^/var/log(/|$)'
-
-# ---- Local data. The reach of a mount says which nodes have its data: local, zone, region, shared or no-data.
-
-declare -A accepted=() # the values of --allow
-declare -A meant_by=() # the service for which each short name among them was taken
-
-# is_allowed KIND SERVICE: the user may leave out the name of the stack, but only one service may lose its data so.
-is_allowed() {
-  local short=$1:${2#"${stack_of[$2]-}"_}
-  [[ -z ${accepted[$1:$2]-} ]] || return 0
-  [[ ${accepted[$short]-} ]] || return 1
-  [[ $1 != down && ${meant_by[$short]:=$2} != "$2" ]] || return 0
-  complain "--allow $short fits both ${meant_by[$short]} and $2. Write the name with its stack."
-  return 1
-}
-
-# json_value KEY: sets `value` from the `options` of a volume.
-json_value() {
-  local pair="\"$1\":\"([^\"]*)"
-  value=''
-  if [[ $options =~ $pair ]]; then value=${BASH_REMATCH[1]}; fi
-}
-
-# holds_no_data PATH TARGET: PATH is empty for a volume.
-holds_no_data() {
-  if [[ $2 =~ $no_data_target ]]; then return 0; fi
-  if [[ $1 =~ $system_path && ! $1 =~ $disk_path ]]; then return 0; fi
-  [[ $1 =~ $settings_file && $2 =~ $settings_file ]]
-}
-
-is_under_shared_path() {
-  local root
-  for root in "${shared_paths[@]}"; do
-    if [[ $1 && $1/ == "${root%/}"/* ]]; then return 0; fi
-  done
-  return 1
-}
-
-# find_reach SERVICE TARGET PATH DRIVER TYPE: sets `reach`. What no pattern knows is local.
-find_reach() {
-  local stated=${stated_reach[$1]-}
-  if holds_no_data "$3" "$2" || [[ $stated == disposable || $5 == tmpfs ]]; then
-    reach=no-data
-  elif [[ $stated == all ]]; then
-    reach=shared
-  elif [[ $stated == @(zone|region) ]]; then
-    reach=$stated
-  elif [[ $stated ]]; then
-    reach=local
-  elif [[ ${4,,} =~ $shared_driver || ${5,,} =~ $shared_type ]] || is_under_shared_path "$3"; then
-    reach=shared
-  elif [[ ${4,,} =~ $zone_driver ]]; then
-    reach=zone
-  else
-    reach=local
-  fi
-}
-
-# note_mount SERVICE TARGET SOURCE OPTIONS: adds a mount with data to `data_of`, unless all nodes reach it.
-# `reach_of` has the narrowest reach of these.
-note_mount() {
-  local target=${2%/} source=$3 options=$4 path='' driver type reach value
-  [[ $source ]] || return 0
-  if [[ $source == /* ]]; then path=$source; fi
-  json_value Name && driver=$value
-  json_value type && type=$value
-  json_value device
-  if [[ $value && $value != *:*@* ]]; then source=$value; fi # The other form has a password.
-  json_value o
-  if [[ ,$value, == *,?(r)bind,* ]]; then path=$source; fi
-  json_value Subpath
-  source=${source%/}${value:+/${value%/}}
-
-  find_reach "$1" "$target" "$path" "$driver" "$type"
-  [[ $reach != no-data ]] || return 0
-  [[ " shared ${whole_swarm[*]} " != *" $reach "* ]] || return 0
-  data_of[$1]+=$target$gap$source$'\n'
-  if [[ ${reach_of[$1]-region} == region || $reach == local ]]; then reach_of[$1]=$reach; fi
-}
-
-# find_place SERVICE NODE: sets `place` to a name that is the same for all nodes that reach the data on this one.
-find_place() {
-  place=$2
-  if [[ ${reach_of[$1]-local} != local ]]; then place=${node_label[$2/${reach_of[$1]}]:-$2}; fi
-}
-
-# judge_placement SERVICE CONSTRAINTS: says what becomes of the data of a running service under these constraints.
-#   homes        the nodes on which it runs, or else the one on which it ran last
-#   left_behind  those of them whose data it could no longer reach
-#   empty        the nodes that meet the constraints and lack its data
-#   empty_now    those of them that take tasks now
-judge_placement() {
-  local id place last=${ran_on[$1]-}
-  local -A has_data=() is_reached=()
-  homes=${runs_on[$1]-${last%%$'\n'*}}
-  left_behind='' empty='' empty_now=''
-  find_nodes "$2"
-  for id in $homes; do
-    find_place "$1" "$id"
-    has_data[$place]=yes
-  done
-  for id in $fitting; do
-    find_place "$1" "$id"
-    is_reached[$place]=yes
-    [[ -z ${has_data[$place]-} ]] || continue
-    empty+=$id$'\n'
-    if takes_tasks "$id"; then empty_now+=$id$'\n'; fi
-  done
-  for id in $homes; do
-    find_place "$1" "$id"
-    [[ ${is_reached[$place]-} ]] || left_behind+=$id$'\n'
-  done
-}
-
-# ---- Labels that pin a service to its data
-
-# Sets `coming` to the new labels of each node, and `touched` to the keys of those that change a value or repeat one.
-find_touched_labels() {
-  local index set label own
-  local -A present=()
-  for label in "${!node_label[@]}"; do present[${label#*/}${node_label[$label],,}]=yes; done
-  for index in "${!targets[@]}"; do
-    set=${target_set[index]}
-    for label in "${labels[@]:set_start[set]:set_size[set]}"; do
-      own=${node_label[${targets[index]}/${label%%=*}]-}
-      [[ $own != "=${label#*=}" ]] || continue
-      coming[${targets[index]}/${label%%=*}]="=${label#*=}"
-      value=${label#*=}
-      [[ -z $own${present[${label%%=*}=${value,,}]-} ]] || touched[${label%%=*}]=yes
-    done
-  done
-}
-
-# is_pinned_by_label SERVICE: it follows `judge_placement`. To be on the only worker is not a pin.
-is_pinned_by_label() {
-  local pins=${constraints_of[$1]-}
-  [[ ${replicas_of[$1]} == 1 && -z $empty_now && ${pins//node.labels.role/} == *node.labels.* ]]
-}
-
-# Prints a line for each service that is in danger. It runs in a subshell, because it gives the nodes their new labels.
-endangered_pins() (
-  declare -A fitted=() was_pinned=()
-  for name in "${!data_of[@]}"; do
-    judge_placement "$name" "${constraints_of[$name]-}"
-    if [[ $homes && -z $left_behind ]]; then fitted[$name]=$fitting; fi
-    if is_pinned_by_label "$name"; then was_pinned[$name]=yes; fi
-  done
-  for label in "${!coming[@]}"; do node_label["$label"]=${coming[$label]}; done
-  for name in "${!fitted[@]}"; do
-    judge_placement "$name" "${constraints_of[$name]-}"
-    gained=''
-    for id in $empty; do
-      has_line "${fitted[$name]}" "$id" || gained+=" $id"
-    done
-    if [[ -z $left_behind && (-z $gained || -z ${was_pinned[$name]-}) ]] || is_allowed data "$name"; then
-      continue
-    elif [[ $left_behind ]]; then
-      say "$name has its data on $(names_of "$left_behind"), and the new labels would move it off that node."
-    else
-      say "$name has its data on $(names_of "$homes"). With the new labels it may start empty on $(names_of "$gained")."
-    fi
-    say "  In the spec, set its label only on that node, or accept the risk: labels.sh --allow data:$name"
-  done
-)
-
-read_local_data() { read_running_services && read_tasks "${!data_of[@]}"; }
-
-guard_pins() {
-  local -A touched=() coming=()
-  local key value dangers
-  find_touched_labels
-  ((${#coming[@]})) || return 0
-  if ! read_local_data 2>/dev/null; then
-    ((${#touched[@]})) || return 0
-    # A socket proxy may allow only the calls for nodes, which are enough for the labels of locations.
-    complain 'docker service ls, inspect or ps failed,' \
-      'so the script cannot check whether a new label moves a service away from its data'
-    for key in "${!touched[@]}"; do [[ $key == @(role|group|region|zone|rack) ]] || return 1; done
-    return 0
-  fi
-  dangers=$(endangered_pins) || return 1
-  [[ $dangers ]] || return 0
-  complain "nothing was labelled:"$'\n'"$dangers"
-  return 1
-}
-
-# Filled by `plan`: `labels` contains all sets one after another; set_of and pool_set map nodes and pools to their set.
-labels=() set_start=() set_size=()
-names=()
-declare -A set_of=()
-pool_title=() pool_minimum=() pool_match=() pool_set=()
-
-# labelled KEY=VALUE...: the labels of the nodes and pools that follow.
-labelled() {
-  set_start+=("${#labels[@]}")
-  set_size+=("$#")
-  labels+=("$@")
-}
-
-# nodes HOSTNAME...
-nodes() {
-  local name set=$((${#set_start[@]} - 1))
-  for name; do
-    names+=("$name")
-    set_of[$name]=$set
-  done
-}
-
-# pool TITLE MINIMUM MATCH: autoscaled nodes; MATCH is a CIDR of addresses or engine.labels.KEY=VALUE.
-pool() {
-  pool_title+=("$1")
-  pool_minimum+=("$2")
-  pool_match+=("$3")
-  pool_set+=("$((${#set_start[@]} - 1))")
-}
-
-# Finds the one Ready node for each host name of the plan, or adds a line to `problems`.
-resolve_names() {
-  local name
-  for name in "${names[@]}"; do
-    case ${ready_count[$name]-0} in
-      1)
-        targets+=("${ready_id[$name]}")
-        target_set+=("${set_of[$name]}")
-        [[ -z ${not_ready[$name]-} ]] ||
-          complain "note: $name is also the host name of a node that is gone (${not_ready[$name]# }): docker node rm it"
-        ;;
-      0)
-        if [[ ${not_ready[$name]-} ]]; then
-          problems+=("$name: no Ready node has this host name (${not_ready[$name]# })")
-        else
-          problems+=("$name: no node of this Swarm has this host name")
-        fi
-        ;;
-      *) problems+=("$name: ${ready_count[$name]} Ready nodes have this host name (${ready_list[$name]# })") ;;
-    esac
-  done
-}
-
-# One docker call for up to 200 nodes.
-inspect_all() {
-  declare -gA address_of=() engine_label=() node_label=()
-  local first id
-  for ((first = 0; first < ${#ready_ids[@]}; first += 200)); do
-    inspect "${ready_ids[@]:first:200}"
-  done
-  for id in "${targets[@]}"; do
-    [[ ${address_of[$id]+x} ]] || problems+=("${host_name[$id]}: docker node inspect $id gave no answer")
-  done
 }
 
 # hex_of ADDRESS: sets `hex` to 8 digits for IPv4, 32 for IPv6, and to nothing for other text.
@@ -1199,48 +789,84 @@ in_network() {
   ((rest == 4 || 16#${address:digits:1} >> rest == 16#${network:digits:1} >> rest))
 }
 
-# matches ID MATCH
-matches() {
-  local key
-  if [[ $2 == engine.labels.* ]]; then
-    key=${2#engine.labels.}
-    [[ ${engine_label[$1/${key%%=*}]-} == "=${key#*=}" ]]
-  else
-    in_network "${address_of[$1]-}" "$2"
-  fi
+# ---- New nodes
+
+# Filled by `plan`: `labels` contains all sets one after another, and set_of maps each node to its set.
+labels=() set_start=() set_size=()
+pool_title=() pool_match=()
+declare -A set_of=() rule_of=()
+
+# labelled KEY=VALUE...: the labels of the nodes that follow.
+labelled() {
+  set_start+=("${#labels[@]}")
+  set_size+=("$#")
+  labels+=("$@")
 }
 
-# Assigns Ready nodes that the plan does not name to the pool that they match. Managers are never autoscaled.
-resolve_pools() {
-  local id host index hits=() counts=()
-  for id in "${ready_ids[@]}"; do
-    host=${host_name[$id]}
-    [[ -z ${set_of[$host]-} ]] || continue
-    host=${host//[^[:print:]]/?} hits=()
-    for index in "${!pool_match[@]}"; do
-      [[ ${manager_status[$id]} ]] || ! matches "$id" "${pool_match[index]}" || hits+=("$index")
-    done
-    case ${#hits[@]} in
-      1)
-        targets+=("$id")
-        target_set+=("${pool_set[hits[0]]}")
-        counts[hits[0]]=$((${counts[hits[0]]-0} + 1))
-        ;;
-      0)
-        complain "note: the plan does not know $host ($id), so its labels are not changed." \
-          'A node without labels makes Swarm spread replicas unevenly.'
-        ;;
-      *) problems+=("$host: matches ${#hits[@]} pools, ${pool_title[hits[0]]} and ${pool_title[hits[1]]} among them") ;;
-    esac
+# nodes HOSTNAME...
+nodes() {
+  local name
+  for name; do set_of[$name]=$((${#set_start[@]} - 1)); done
+}
+
+# pool TITLE MATCH: autoscaled nodes.
+pool() {
+  pool_title+=("$1")
+  pool_match+=("$2")
+}
+
+# These labels may pin data. A new node does not get the first kind while a node has it against the plan, and does not
+# get the second kind while any other node has it.
+only_as_planned() { rule_of[$1]=planned; }
+only_first() { rule_of[$1]=first; }
+
+# find_labels HOSTNAME: sets `own_labels` to those that the plan gives it.
+find_labels() {
+  local set=${set_of[$1]-}
+  own_labels=()
+  [[ -z $set ]] || own_labels=("${labels[@]:set_start[set]:set_size[set]}")
+}
+
+is_planned_on() {
+  local label own_labels
+  find_labels "$1"
+  for label in "${own_labels[@]}"; do
+    [[ $label != "$2" ]] || return 0
   done
-  for index in "${!pool_match[@]}"; do
-    if [[ -z ${pool_match[index]} ]]; then
-      complain "note: ${pool_title[index]}: the spec has no match key for this pool, so its nodes cannot be labelled"
-    elif ((${counts[index]-0} < pool_minimum[index])); then
-      complain "note: ${pool_title[index]}: ${counts[index]-0} Ready nodes match ${pool_match[index]}," \
-        "the spec says at least ${pool_minimum[index]}; run this again when they have joined"
-    fi
+  return 1
+}
+
+# Sets `holders` to the host names of the nodes that have each of those labels before the script sets any.
+read_holders() {
+  local label
+  for label in "${!rule_of[@]}"; do
+    holders[$label]=$(swarm node ls --filter "node.label=$label" --format '{{.Hostname}}') ||
+      die "docker node ls failed on $control"
   done
+}
+
+# is_held_back NAME LABEL: says why, if the script leaves this label to labels.sh.
+is_held_back() {
+  local holder
+  while IFS= read -r holder; do
+    [[ $holder && $holder != "$1" ]] || continue
+    if [[ ${rule_of[$2]} == planned ]] && is_planned_on "$holder" "$2"; then continue; fi
+    complain "note: $1 does not get the label $2, because ${holder//[^[:print:]]/?} has it," \
+      'and it may pin a service to its data. To check that and set it, run labels.sh'
+    return 0
+  done <<<"${holders[$2]-}"
+  return 1
+}
+
+# is_new NAME: this run joins it, or an interrupted one has. It is then drained, has no label, and has never run a task.
+is_new() {
+  local id=${node_id[$1]} found
+  [[ ${state[$1]} == active ]] || return 0
+  [[ ${availability[$id]-} == drain ]] || return 1
+  found=$(swarm node inspect --format '{{len .Spec.Labels}}' "$id") || die "docker node inspect failed on $control"
+  [[ $found == 0 ]] || return 1
+  found=$(swarm node ps --quiet "$id") || die "docker node ps failed on $control"
+  [[ -z $found ]]
 }
 
 # update ID OPTION...: runs docker node update. It fails if the node reports its state at that moment, so it retries.
@@ -1251,55 +877,36 @@ update() {
     answer=$(swarm node update "$@" "$id" 2>&1) && return
     [[ $answer == *'out of sequence'* ]] || break
   done
-  complain "docker node update of ${host_name[$id]} ($id) failed, attempt $attempt: $answer"
-  return 1
+  die "docker node update of ${host_name[$id]} ($id) failed, attempt $attempt: $answer"
 }
 
-# label_node ID SET: adds the missing labels of the set in one update.
-label_node() {
-  local id=$1 start=${set_start[$2]} size=${set_size[$2]} label options=() shown=''
-  for label in "${labels[@]:start:size}"; do
-    [[ ${node_label[$id/${label%%=*}]-} != "=${label#*=}" ]] || continue
-    options+=(--label-add "$label")
-    shown+=" $label"
+# set_up NAME. One update sets all, so that no node takes tasks without its labels, also after an interruption.
+set_up() {
+  local label own_labels options=()
+  step "$1: ${would}set its labels, and availability to ${wanted[$1]}"
+  [[ -z ${gone[$1]-} ]] || complain "note: $1 is also the host name of a node that is gone: docker node rm${gone[$1]}"
+  find_labels "$1"
+  for label in "${own_labels[@]}"; do
+    is_held_back "$1" "$label" || options+=(--label-add "$label")
   done
-  ((${#options[@]})) || return 0
-  changed=$((changed + 1))
-  if [[ $dry_run ]]; then
-    say "would label ${host_name[$id]} ($id):$shown"
-  else
-    update "$id" "${options[@]}" || return 1
-    say "labelled ${host_name[$id]} ($id):$shown"
-  fi
+  [[ $dry_run ]] || update "${ready_id[$1]}" "${options[@]}" --availability "${wanted[$1]}"
 }
 
-# Labels every node of the plan, or refuses before the first change. A second run changes only wrong labels.
-label_all() {
-  local index problem problems=() targets=() target_set=() changed=0
-  if ! read_swarm; then
-    complain 'docker node ls failed: docker must reach a manager of the Swarm, and the Swarm must have a leader'
-    return 1
-  fi
-  resolve_names
-  inspect_all
-  resolve_pools
-  if ((${#problems[@]})); then
-    complain "nothing was labelled: ${#problems[@]} nodes of the plan do not match exactly one Ready node of the Swarm:"
-    for problem in "${problems[@]}"; do complain "  $problem"; done
-    complain 'start these nodes, or remove them from the spec; docker node rm removes a node that left permanently'
-    return 1
-  fi
-  guard_pins || return 1
-  for index in "${!targets[@]}"; do
-    label_node "${targets[index]}" "${target_set[index]}" || return 1
+set_up_new_nodes() {
+  local name kept=0
+  declare -gA holders=()
+  [[ -z $control ]] || read_holders
+  for name in "${machines[@]}"; do
+    if is_new "$name"; then
+      set_up "$name"
+    else
+      step "$name keeps its labels and its availability"
+      kept=$((kept + 1))
+    fi
   done
-  if [[ $dry_run ]]; then
-    say "$changed of ${#targets[@]} nodes would be labelled; nothing was changed"
-  elif ((changed)); then
-    say "$changed of ${#targets[@]} nodes labelled, the others had their labels already"
-  else
-    say "nothing to do: all ${#targets[@]} nodes have their labels already"
-  fi
+  ((kept)) || return 0
+  say "$kept of ${#machines[@]} nodes were set up before. To give them the labels of the spec, run labels.sh."
+  say 'To change their availability, run swarmplan migrate --apply.'
 }
 
 # Filled by `machines_of_plan`, in the order in which the machines join.
@@ -1523,7 +1130,7 @@ check_machines() {
   fi
   if [[ $control ]]; then
     read_swarm || die "docker node ls failed on $control: the Swarm has no leader; bring its managers back first"
-    is_planned_swarm '' || exit 1
+    is_planned_swarm || exit 1
     compare_network
   fi
   for name in "${machines[@]}"; do judge "$name"; done
@@ -1641,38 +1248,6 @@ join() {
   [[ ${role[$1]} != manager ]] || wait_until 120 "$1 to be a reachable manager" is_reachable "$1" || exit 1
 }
 
-# keeps_availability NAME ID: says why, if the script leaves a member of the Swarm as the operator has set it.
-keeps_availability() {
-  local service tasks command="docker node update --availability ${wanted[$1]} $1"
-  [[ ${state[$1]} == active ]] || return 1
-  if [[ ${wanted[$1]} == active ]]; then
-    tasks=$(swarm node ps --quiet "$2") || die "docker node ps failed on $control"
-    [[ $tasks ]] || return 1
-    step "$1 has run tasks before, so its availability stays ${availability[$2]}. To change it: $command"
-    return 0
-  fi
-  [[ ${wanted[$1]} == drain ]] || return 1
-  read_local_data || die "the services could not be read on $control, so it is unknown whether $1 has local data"
-  for service in "${!runs_on[@]}"; do
-    has_line "${runs_on[$service]}" "$2" || continue
-    step "$1 is not drained, because $service has its data there. After you have moved the data: $command"
-    return 0
-  done
-  return 1
-}
-
-# Nodes become active only after they are labelled: otherwise Swarm would place tasks without knowing their zones.
-set_availability() {
-  local id=${ready_id[$1]-}
-  if [[ $id && ${availability[$id]} == "${wanted[$1]}" ]]; then
-    step "$1: availability is ${wanted[$1]} already"
-    return
-  fi
-  if [[ $id ]] && keeps_availability "$1" "$id"; then return; fi
-  step "$1: ${would}set availability to ${wanted[$1]}"
-  [[ $dry_run ]] || update "$id" --availability "${wanted[$1]}" || exit 1
-}
-
 # Autoscaled nodes have no name in the plan: they join by themselves.
 explain_pools() {
   local index
@@ -1685,15 +1260,9 @@ explain_pools() {
   done
 }
 
-label_step() {
-  if [[ $dry_run ]] && { [[ -z $control ]] || ! all_ready; }; then
-    step "would label ${#machines[@]} nodes, when all of them are Ready members"
-    return
-  fi
-  step "${would}label ${#machines[@]} nodes"
-  [[ $dry_run ]] || wait_until 120 'every machine to be one Ready node' all_ready || true
-  label_all || exit 1
-  read_swarm || die "docker node ls failed on $control"
+wait_for_nodes() {
+  step "${would}wait until ${#machines[@]} nodes are Ready"
+  [[ $dry_run ]] || wait_until 120 'every machine to be one Ready node: see docker node ls' all_ready || exit 1
 }
 
 stopped() {
@@ -1705,7 +1274,7 @@ stopped() {
 
 bootstrap() {
   local name
-  declare -gA state=() is_manager=() node_id=() own_name=() host_name=() ready_id=() availability=() lost_manager=()
+  declare -gA state=() is_manager=() node_id=() own_name=() host_name=() ready_id=() availability=() lost_manager=() gone=()
   control='' avoided_pool='' at=0 total=$((2 + 2 * ${#machines[@]}))
   [[ -z $ingress_mtu ]] || total=$((total + 1))
   check_addresses
@@ -1715,13 +1284,10 @@ bootstrap() {
     if [[ -z $control && $at == 1 ]]; then init "$name"; else join "$name"; fi
     [[ $name != "${machines[0]}" ]] || make_ingress
   done
-  label_step
-  for name in "${machines[@]}"; do set_availability "$name"; done
+  wait_for_nodes
+  set_up_new_nodes
   explain_pools
-  if [[ $control ]]; then
-    ask_for_swarm_id
-    suggest_swarm_id
-  fi
+  [[ -z $control ]] || suggest_swarm_id
   if [[ $dry_run ]]; then say 'nothing was changed'; else say "done: ${#machines[@]} machines are one Swarm"; fi
   [[ $dry_run || " ${init_options[*]-} " != *' --autolock '* ]] ||
     say 'run `docker swarm unlock-key` on a manager and save the key: managers need it after each restart'

@@ -23,7 +23,7 @@ Service proxy_of(const std::string& name, const std::string& recipe, const std::
 const MemberTest* test_among(const std::vector<Service>& services) {
   deploy::test::DeployCase swarm;
   for (const Service& service : services) swarm.start(service);
-  const Present present{{}, swarm.read(), {}};
+  const Present present{{}, swarm.read(), {}, {}};
   return test_of_member(present, present.swarm.services.at(services.back().name()));
 }
 
@@ -94,7 +94,7 @@ TEST_CASE("a member of Patroni passes only in a cluster that can fail over") {
 TEST_CASE("a member of Galera has caught up if it is synced and takes clients") {
   const auto fault = [](const char* line, const char* cluster, const char* state) {
     return fault_of_galera(
-        {}, fmt::format("{}\nwsrep_local_state_comment\t{}\nwsrep_cluster_status\t{}\n", line, state, cluster));
+        fmt::format("{}\nwsrep_local_state_comment\t{}\nwsrep_cluster_status\t{}\n", line, state, cluster));
   };
   CHECK(fault("ready 5f", "Primary", "Synced") == "");
   CHECK(fault("synced 5f", "Primary", "Synced") == "it takes no clients yet");
