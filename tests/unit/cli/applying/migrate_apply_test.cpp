@@ -76,9 +76,11 @@ TEST_CASE("a global service does not leave its data") {
 }
 
 TEST_CASE("a drained node with the data of a global member is removed only with consent") {
-  Situation lab(nodes(), {etcd("shop_etcd", kOnWorkers, std::nullopt)});
+  const Labels holder{{"etcd", "yes"}};
+  Situation lab(nodes("a1* b1* c1*") + nodes("a2 b2 c2", holder),
+                {etcd("shop_etcd", "node.labels.etcd == yes", std::nullopt)});
   lab.set_availability("c2", "drain");
-  lab.write("cluster.toml", spec_of(nodes("a1* b1* c1* a2 b2")));
+  lab.write("cluster.toml", spec_of(nodes("a1* b1* c1*") + nodes("a2 b2", holder)));
   lab.expect(1, kCheckedMigration, "shop_etcd may have left its data on c2");
   lab.expect(0, with(kCheckedMigration, {"--allow=data:shop_etcd"}));
   CHECK(lab.changed("remove") == "c2");
