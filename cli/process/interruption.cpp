@@ -6,7 +6,8 @@
 
 #include "cli/console/error.hpp"
 
-namespace cli::inline process {
+namespace cli {
+inline namespace process {
 namespace {
 
 std::string_view words_at_interruption;
@@ -25,4 +26,5 @@ void exit_when_interrupted(std::string_view words) {
   std::signal(SIGTERM, stop_with_words);
 }
 
-}  // namespace cli::inline process
+}  // namespace process
+}  // namespace cli

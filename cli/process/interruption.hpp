@@ -3,10 +3,12 @@
 
 #include <string_view>
 
-namespace cli::inline process {
+namespace cli {
+inline namespace process {
 
 /// From now on, SIGINT and SIGTERM print these words on standard error, and end the process with exit code 1. The words
 /// must be a literal.
 void exit_when_interrupted(std::string_view words);
 
-}  // namespace cli::inline process
+}  // namespace process
+}  // namespace cli

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "planner/analysis/application/application.hpp"
-#include "planner/analysis/failure/service_moves.hpp"
 #include "planner/analysis/failure/reboot_order.hpp"
+#include "planner/analysis/failure/service_moves.hpp"
 #include "planner/analysis/migration/hosts.hpp"
 #include "planner/analysis/migration/upgrade.hpp"
 #include "planner/output/languages/languages.hpp"

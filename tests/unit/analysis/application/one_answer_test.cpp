@@ -173,7 +173,8 @@ void compare_steps(const Drawn& drawn, const std::map<std::string, json>& after,
   const auto is_safe = [&](const Names& nodes) {
     return state_of(drawn.simulate(nodes).first["application"]["state"]) <= State::recovers;
   };
-  const json order = json::parse(pipeline::maintain({"cluster.toml", drawn.spec}, std::nullopt, "", {"json"}, drawn.inputs).content);
+  const json order =
+      json::parse(pipeline::maintain({"cluster.toml", drawn.spec}, std::nullopt, "", {"json"}, drawn.inputs).content);
   for (const json& batch : order["batches"]) {
     INFO(batch.dump());
     const auto nodes = batch["nodes"].get<Names>();
