@@ -66,7 +66,9 @@ template <class Command>
 ExitCode apply_to_swarm(const Command& arguments, Streams& streams) {
   if (!arguments.places.hosts.empty() && arguments.places.by.empty())
     throw Error(ExitCode::bad_input, "--hosts is a pattern for host names. For a file of addresses, use --addresses");
-  exit_when_interrupted("\nswarmplan: interrupted. Run the same command again to finish.\n");
+  exit_when_interrupted(
+      "\nswarmplan: interrupted. Run the same command again to finish. Until then, the nodes of the last step may stay "
+      "paused or drained.\n");
   return apply_steps(arguments, real_surroundings(arguments.swarm.context, arguments.apply.ssh), streams);
 }
 

@@ -245,6 +245,10 @@ void MaintenanceRun::run() {
   const Names unfinished = notes_.all().unfinished;
   const std::unique_ptr<const apply::Evaluation> evaluation = operation_.begin(!unfinished.empty());
   if (!has_progress_of_this_swarm()) refuse_progress_file();
+  if (notes_.has_file())
+    operation_.show(fmt::format("{} is from an earlier run, which has reached {}. This run goes on from there.",
+                                work_.progress_file,
+                                planner::text::counted(static_cast<int>(notes_.all().nodes.size()), "node")));
   std::string order = plan(*evaluation);
   try {
     if (!unfinished.empty() && !lacks_consent_to_upgrade()) {

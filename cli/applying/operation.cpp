@@ -41,7 +41,8 @@ void stop_for(const std::string& headline, const std::vector<Problem>& problems)
 std::string words_of(const Outcome& outcome) {
   constexpr std::size_t kLongest = 2000;
   if (outcome.timed_out) return "it has not ended in time";
-  const std::string said = without_last_newline(outcome.out + outcome.err);
+  std::string said = without_last_newline(outcome.out + outcome.err);
+  std::erase(said, '\r');  // ssh ends its own lines with CRLF.
   if (said.empty()) return fmt::format("exit code {}", outcome.code);
   return said.substr(said.size() - std::min(said.size(), kLongest));
 }

@@ -25,6 +25,16 @@ void add_machines(const model::Topology& topology, std::vector<MachineAddresses>
   }
 }
 
+/// After a change of the leader, Swarm may for a moment list a node under the host name of another. An action would
+/// then reach the wrong node.
+bool has_mixed_up_names(const planner::apply::Present& before, const planner::apply::Present& now) {
+  return std::ranges::any_of(now.nodes.nodes, [&](const planner::live::DumpedNode& node) {
+    const planner::live::DumpedNode* same = before.find_node(node.id);
+    return same != nullptr && !same->hostname.empty() && same->hostname != node.hostname &&
+           before.find_node(node.hostname) != nullptr;
+  });
+}
+
 }  // namespace
 
 /// The nodes are asked for alone, because without a leader each request takes 20 seconds to fail.
@@ -43,7 +53,9 @@ bool SwarmLink::look_through(const std::string& machine) {
     for (std::string* body : {&answers.nodes, &answers.info, &answers.services, &answers.tasks, &answers.networks})
       *body = std::move(reply++->body);
     std::optional<planner::apply::Present> read = planner::apply::read_present(std::move(answers));
-    if (read && !read->swarm.id.empty() && (!present_ || present_->swarm.id == read->swarm.id)) {
+    if (read && present_ && has_mixed_up_names(*present_, *read)) {
+      failed.failure = "it lists a node under the host name of another";
+    } else if (read && !read->swarm.id.empty() && (!present_ || present_->swarm.id == read->swarm.id)) {
       present_ = std::move(read);
       manager_ = machine;
       return true;

@@ -49,7 +49,7 @@ void force_update(Operation& operation, const apply::ForcedUpdate& first, const 
     return update_of(*service, apply::forced_service(*service, *update));
   };
   operation.show(first.starts_first ? fmt::format("  Starting a new task of {} before its old one stops", name)
-                                    : fmt::format("  Replacing the tasks of {}, one at a time", name));
+                                    : fmt::format("  Replacing the tasks of {}, stopping one at a time", name));
   bool is_approved = true;
   operation.change("update " + name, next_request, [&] {
     if (!std::exchange(is_approved, false)) update = find_again();

@@ -122,7 +122,10 @@ std::vector<Problem> risks_for_data(const Present& present, const Terms& terms, 
   for (const auto& [name, running] : present.swarm.services) {
     const deploy::ServiceData data = data_of(running, terms);
     if (std::string harm = data.is_local() ? harm_to(running, data, present.swarm, after) : ""; !harm.empty())
-      risks.push_back({name, std::move(harm), "In the spec, set its label only on that node.", {"data:" + name}});
+      risks.push_back({name,
+                       std::move(harm),
+                       "In the spec, set its label only on that node. To move the service, copy its data first.",
+                       {"data:" + name}});
   }
   for (const stackfile::CustomLabel& pin : find_pins(present.swarm, terms)) add_risks_of_pin(present, pin, risks);
   return risks;

@@ -51,7 +51,8 @@ class TargetFinder {
  private:
   void refuse(std::string message) {
     found_.problems.push_back({"", std::move(message),
-                               "Start the nodes that are missing, or remove them from the spec. docker node rm removes "
+                               "Start the nodes that are down, join new ones with swarmplan migrate --apply, or remove "
+                               "them from the spec. docker node rm removes "
                                "a node that has left for good."});
   }
 

@@ -178,6 +178,18 @@ TEST_CASE("a machine that is another node is not touched") {
   CHECK(lab.changed("drain") == "b1 c1 a1");
 }
 
+TEST_CASE("a run waits while Swarm lists a manager under the name of a worker") {
+  Situation lab(nodes(), {});
+  int looks = 0;
+  lab.before_look = [&] {
+    if (lab.changed("active") == "b1 c1 a1") ++looks;
+    lab.swarm.node("idc1").name = looks > 0 && looks < 30 ? "a2" : "c1";
+  };
+  lab.reached_as = {{"a2", "ida2"}, {"c1", "idc1"}};
+  lab.expect(0, kReboot);
+  CHECK(lab.changed("reboot") == "b1 c1 a1 a2 b2 c2");
+}
+
 TEST_CASE("a reboot that ssh has not delivered is repeated by the next run") {
   Situation lab(nodes("a1* b1* c1* a2 a3"), {{.name = "shop_agent", .replicas = std::nullopt}});
   lab.after_change = [&](const std::string& change) {
