@@ -20,7 +20,7 @@ embed(cli cli/completion)
 check_includes(cli)
 
 target_compile_definitions(cli PRIVATE SWARMPLAN_VERSION="${PROJECT_VERSION}" SWARMPLAN_DATE="${SWARMPLAN_DATE}")
-target_link_libraries(cli PUBLIC planner PRIVATE own_warnings third_party CLI11::CLI11 nlohmann_json::nlohmann_json)
+target_link_libraries(cli PUBLIC planner PRIVATE own_warnings third_party c_libraries CLI11::CLI11 nlohmann_json::nlohmann_json)
 
 add_executable(swarmplan cli/main.cpp)
 target_link_libraries(swarmplan PRIVATE cli own_warnings third_party)
@@ -31,4 +31,6 @@ if(CMAKE_CXX_FLAGS MATCHES "-fsanitize")
 endif()
 if(SWARMPLAN_STATIC)
   target_link_options(swarmplan PRIVATE -static-pie -Wl,--gc-sections -Wl,-z,relro,-z,now -s)
+  # Only a function of libmaxminddb that we never call resolves names. glibc's resolver would need shared libraries.
+  target_link_options(swarmplan PRIVATE -Wl,--defsym=getaddrinfo=abort,--defsym=freeaddrinfo=abort)
 endif()

@@ -1,7 +1,7 @@
 # On macOS, ./dev sources this file and calls prepare_macos. It installs nothing, but prints one `brew install` line.
 # shellcheck shell=bash
 
-build_formulae=(cmake ninja boost cli11 fmt nlohmann-json tomlplusplus libyaml nettle gmp doctest)
+build_formulae=(cmake ninja boost cli11 fmt nlohmann-json tomlplusplus libyaml nettle gmp utf8proc libmaxminddb doctest)
 # The generated scripts need a newer bash than 3.2. GNU's tools stay out, so that the tests run those scripts as users do.
 test_formulae=(bash)
 

@@ -40,6 +40,17 @@ need_package(fmt 9 libfmt-dev)
 need_package(nlohmann_json 3.11 nlohmann-json3-dev)
 need_package(tomlplusplus 3.3 libtomlplusplus-dev)
 need_c_library(yaml yaml.h libyaml-dev)
+need_c_library(utf8proc utf8proc.h libutf8proc-dev)
+need_c_library(maxminddb maxminddb.h libmaxminddb-dev)
+if(NOT SWARMPLAN_PORTABLE)  # Only rehearse reads archives.
+  need_c_library(archive archive.h libarchive-dev)
+  if(SWARMPLAN_STATIC)  # libarchive needs these for the compressions in cli/rehearse/tar_contents.cpp.
+    need_c_library(bz2 bzlib.h libbz2-dev)
+    need_c_library(lzma lzma.h liblzma-dev)
+    need_c_library(z zlib.h zlib1g-dev)
+    need_c_library(zstd zstd.h libzstd-dev)
+  endif()
+endif()
 need_c_library(hogweed nettle/asn1.h nettle-dev)  # the part of Nettle that reads DER; it needs the next two
 need_c_library(nettle nettle/sha1.h nettle-dev)
 need_c_library(gmp gmp.h libgmp-dev)

@@ -18,7 +18,7 @@ import yaml
 from small_project import ROOT, VERSION, write_script
 
 BASH = os.environ.get("SWARMPLAN_SYSTEM_BASH", "/bin/bash")
-FOR_BUILD = "cmake ninja boost cli11 fmt nlohmann-json tomlplusplus libyaml nettle gmp doctest"
+FOR_BUILD = "cmake ninja boost cli11 fmt nlohmann-json tomlplusplus libyaml nettle gmp utf8proc libmaxminddb doctest"
 PLAN = ("run", "plan", "examples/three-zones.toml")
 COMMON_PROGRAMS = "awk cat chmod cmp cp dirname grep ln mkdir readlink rm sh"
 
@@ -106,7 +106,7 @@ class Mac(unittest.TestCase):
         self.assertEqual(list((self.prefix / "opt").iterdir()), [])
 
     def test_what_is_installed_is_left_out(self):
-        self.install("ninja boost cli11 nlohmann-json tomlplusplus libyaml gmp doctest")
+        self.install("ninja boost cli11 nlohmann-json tomlplusplus libyaml gmp utf8proc libmaxminddb doctest")
         shutil.copy(self.work / "cmake", self.bin)  # This CMake is not from Homebrew.
         self.assert_asks(self.dev(*PLAN), "brew install fmt nettle")
         self.install("fmt nettle")
