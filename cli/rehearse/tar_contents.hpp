@@ -22,7 +22,7 @@ struct TarContents {
   /// The keys are paths that begin with "/". Folders are not listed.
   std::map<std::string, TarMember> members;
   bool is_compressed = false;
-  /// If true, the archive ends within a member or has an invalid header.
+  /// If true, the archive cannot be opened, ends within a member, or has an invalid header.
   bool is_broken = false;
 
   /// Returns TarMember::json of the file at `path`, or nullopt if there is no such file. Follows links as if the
@@ -30,7 +30,7 @@ struct TarContents {
   std::optional<std::string> json_of(const std::string& path) const;
 };
 
-/// Reads the archive once. Throws Error if it cannot be opened or unpacked.
+/// Reads the archive once. It may be compressed with gzip, bzip2, xz or zstd.
 TarContents read_tar(const std::string& path);
 
 }  // namespace rehearse

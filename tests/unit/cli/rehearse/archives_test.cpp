@@ -115,6 +115,19 @@ TEST_CASE("a compressed archive is read, and one that is cut off after its manif
   CHECK(said_of({"cut"}).ends_with(":\ndocker save -o images.tar db:1 web:1"));
 }
 
+TEST_CASE("an archive may have names that are not ASCII, and be compressed in several pieces") {
+  Unpacked unpacked;
+  unpacked.add({"web:1"}, "wéb.json", "東京/layer.tar");
+  unpacked.add({"db:1"}, "db.json", "東京/layer.tar");
+  for (const std::string format : {"gnu", "pax"}) {
+    CAPTURE(format);
+    shell("tar --format=" + format + " -C in -cf a.tar .");
+    shell("(head -c 1000 a.tar | gzip; tail -c +1001 a.tar | gzip) >pieces");
+    CHECK(said_of({"a.tar"}).empty());
+    CHECK(said_of({"pieces"}).empty());
+  }
+}
+
 TEST_CASE("a folder is refused, with a command that writes to another name") {
   Unpacked unpacked;
   unpacked.add({"web:1"}, "web.json", "a/layer.tar");
