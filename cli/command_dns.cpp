@@ -1,7 +1,10 @@
 // dns resolve: prints which load balancers a client gets.
+#include <functional>
+
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/console/question_errors.hpp"
+#include "cli/geoip_database.hpp"
 #include "cli/input.hpp"
 #include "cli/input_files.hpp"
 #include "cli/input_text.hpp"
@@ -12,12 +15,11 @@ namespace cli {
 ExitCode command(const DnsArguments& arguments, Streams& streams) {
   const std::string file = shown_name(arguments.spec);
   const std::string text = read_text(arguments.spec, streams);
-  constexpr std::size_t largest_database = std::size_t{1} << 30;
-  const std::string database =
-      arguments.database.empty() ? "" : read_input(arguments.database, streams.in, largest_database);
+  planner::pipeline::AskedFrom from{arguments.from};
+  if (!arguments.database.empty()) from.country_of = std::bind_front(country_of_address, arguments.database);
   planner::text::Sources read{{file, text}};
-  const planner::pipeline::ResolvedName resolved = planner::pipeline::resolve_name(
-      text, file, {arguments.from, database}, arguments.down, arguments.format, input_files(read).read);
+  const planner::pipeline::ResolvedName resolved =
+      planner::pipeline::resolve_name(text, file, from, arguments.down, arguments.format, input_files(read).read);
   if (!resolved.valid) return report_invalid(resolved.findings, read, streams);
   if (!resolved.errors.empty()) return report_wrong_question(resolved.errors, streams);
   if (arguments.format == "text")

@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "planner/analysis/geodns/countries_after.hpp"
-#include "planner/analysis/geodns/country_database.hpp"
 #include "planner/analysis/geodns/decision_table.hpp"
 #include "planner/analysis/geodns/health_check.hpp"
 #include "planner/analysis/geodns/provider_answers.hpp"
@@ -53,13 +52,12 @@ std::string country_near(const model::Coordinates& point) {
 }
 
 Client client_with(const docker::Subnet& address, const AskedFrom& from) {
-  if (from.database.empty())
+  if (!from.country_of)
     return {.name = "", .error = "an address needs a database with the countries of addresses: --database FILE"};
-  const geodns::AddressCountry found = geodns::country_of_address(from.database, address);
-  if (!found.readable) return {.name = "", .error = "the file of --database is not a database in MaxMind's format"};
-  std::vector<model::Coordinates> points = catalogue::points_of(found.country);
+  const std::string country = from.country_of(address);
+  std::vector<model::Coordinates> points = catalogue::points_of(country);
   if (points.empty()) return {.name = "", .error = "the database knows no country of this address"};
-  return {fmt::format("{} ({})", from.where, found.country), std::move(points), found.country, ""};
+  return {fmt::format("{} ({})", from.where, country), std::move(points), country, ""};
 }
 
 Client client_of(const model::Cluster& cluster, const AskedFrom& asked) {

@@ -1,9 +1,11 @@
 #pragma once
 // `dns resolve`: which load balancers a client gets.
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "planner/base/docker/address.hpp"
 #include "planner/base/model/input_files.hpp"
 #include "planner/base/model/question.hpp"
 #include "planner/base/text/finding.hpp"
@@ -19,8 +21,9 @@ struct ResolvedName {
 };
 
 struct AskedFrom {
-  std::string_view where;     // "FR", "48.9,2.3", or an address
-  std::string_view database;  // content of a file with the countries of addresses; may be empty
+  std::string_view where;  // "FR", "48.9,2.3", or an address
+  /// Is set if the user has given a database. Returns an empty string for an address that it does not know.
+  std::function<std::string(const docker::Subnet&)> country_of = {};
 };
 
 /// `down`: references as in a simulation. `format`: text or json.

@@ -43,7 +43,6 @@ constexpr Fuzzer kFuzzers[] = {
     {"deploy-lines", "*.script", same_bytes, broken_by_deploy_script},
     {"record", "*/deploy.json", same_bytes, broken_by_record},
     {"certificate", "*.pem", same_bytes, broken_by_certificate},
-    {"database", "", same_bytes, broken_by_database},
     {"manifest", "", same_bytes, broken_by_manifest},
     {"arguments", "", same_bytes, broken_by_arguments},
     {"made-spec", "", made_spec, broken_spec},

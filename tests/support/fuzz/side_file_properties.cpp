@@ -4,7 +4,6 @@
 #include <set>
 #include <utility>
 
-#include "planner/analysis/geodns/country_database.hpp"
 #include "planner/base/text/gitignore.hpp"
 #include "planner/base/yaml/yaml_tree.hpp"
 #include "planner/commands/lint/baseline.hpp"
@@ -54,15 +53,6 @@ std::string broken_by_gitignore(std::string_view text) {
 }
 
 }  // namespace
-
-std::string broken_by_database(std::string_view bytes) {
-  for (const std::string_view address : {"20.0.1.1", "20.1.1.1", "128.0.0.1", "2001:db8::1"}) {
-    const geodns::AddressCountry found = geodns::country_of_address(bytes, *docker::parse_subnet(address));
-    if (!found.readable && !found.country.empty()) return "a country from a file that is no database";
-    if (bytes.find(found.country) == std::string_view::npos) return "a country that the file does not hold";
-  }
-  return "";
-}
 
 std::string broken_by_places(std::string_view text) {
   static const std::string kDump = dump_of({{"a", true}, {"b", true}, {"c", true}, {"d"}});

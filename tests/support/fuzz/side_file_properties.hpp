@@ -6,9 +6,6 @@
 
 namespace planner::test {
 
-/// A file of `dns resolve --database`.
-std::string broken_by_database(std::string_view bytes);
-
 /// A table of `--places`, for a Swarm with the nodes a, b, c and d.
 std::string broken_by_places(std::string_view text);
 
