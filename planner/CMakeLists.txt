@@ -6,7 +6,7 @@ include(planner/cmake/rule_registry.cmake)
 add_library(planner STATIC $<TARGET_OBJECTS:rule_pages> ${CMAKE_BINARY_DIR}/rule_registry.cpp ${TOML_CODE})
 
 # Values and formats that everything else uses.
-module(planner/base/text HOTTEST ascii visible_text)
+module(planner/base/text HOTTEST ascii utf8 visible_text)
 module(planner/base/yaml USES text HOT yaml_edit yaml_nodes yaml_tree HOTTEST print_yaml)
 module(planner/base/model USES text yaml)
 module(planner/base/docker USES model HOT compose_keys password_names password_scanner HOTTEST template)

@@ -9,6 +9,7 @@
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/byte_order_mark.hpp"
 #include "planner/base/text/text_position.hpp"
+#include "planner/base/text/utf8.hpp"
 
 namespace planner::docker {
 namespace {
@@ -40,11 +41,6 @@ std::string as_template(std::string_view text) {
   return result;
 }
 
-void add_code_point(std::string& text, unsigned code) {
-  if (code >= 0x80) text += static_cast<char>(0xC0 | (code >> 6));
-  text += static_cast<char>(code < 0x80 ? code : 0x80 | (code & 0x3F));
-}
-
 /// Reads the text after a backslash. Returns the number of characters read, 0 if it is not an escape.
 std::size_t read_escape(std::string_view rest, std::string& out) {
   constexpr std::string_view letters = "abfnrtv\"\\", meant = "\a\b\f\n\r\t\v\"\\";
@@ -64,7 +60,7 @@ std::size_t read_escape(std::string_view rest, std::string& out) {
   unsigned code = 0;
   const auto [end, error] = std::from_chars(octal.data(), octal.data() + octal.size(), code, 8);
   if (octal.size() == 3 && error == std::errc() && end == octal.data() + octal.size() && code < 256)
-    add_code_point(out, code);
+    out += text::utf8_of(code);
   else
     out += "\\" + std::string(octal);  // compose-go keeps it unchanged
   return digits;

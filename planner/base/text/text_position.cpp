@@ -15,6 +15,8 @@
 #include <cstdint>
 #include <cstring>
 
+#include "planner/base/text/utf8.hpp"
+
 namespace planner::text {
 namespace {
 
@@ -24,22 +26,6 @@ bool eight_ascii(const char* bytes) {
   std::uint64_t word = 0;
   std::memcpy(&word, bytes, sizeof word);
   return (word & 0x8080808080808080u) == 0;
-}
-
-// Length of the sequence at `at`, 0 if it is invalid. The limits of the second byte exclude overlong forms, surrogates
-// and code points above U+10FFFF (Unicode 15, table 3-7).
-std::size_t sequence_length(std::string_view text, std::size_t at) {
-  const auto byte = [&](std::size_t i) { return i < text.size() ? static_cast<unsigned char>(text[i]) : 0u; };
-  const unsigned lead = byte(at);
-  if (lead < 0x80) return 1;
-  if (lead < 0xC2 || lead > 0xF4) return 0;
-  const std::size_t length = lead < 0xE0 ? 2 : lead < 0xF0 ? 3 : 4;
-  const unsigned low = lead == 0xE0 ? 0xA0 : lead == 0xF0 ? 0x90 : 0x80;
-  const unsigned high = lead == 0xED ? 0x9F : lead == 0xF4 ? 0x8F : 0xBF;
-  if (byte(at + 1) < low || byte(at + 1) > high) return 0;
-  for (std::size_t i = 2; i < length; ++i)
-    if (byte(at + i) < 0x80 || byte(at + i) > 0xBF) return 0;
-  return length;
 }
 
 std::size_t line_start(std::string_view text, std::size_t at) {
@@ -94,9 +80,9 @@ std::optional<std::size_t> first_byte_not_utf8(std::string_view text) {
       at += 8;
       continue;
     }
-    const std::size_t length = sequence_length(text, at);
-    if (length == 0) return at;
-    at += length;
+    const Utf8Character character = character_at(text, at);
+    if (!character.is_valid) return at;
+    at += character.bytes;
   }
   return std::nullopt;
 }

@@ -5,6 +5,8 @@
 
 #include <array>
 
+#include "planner/base/text/utf8.hpp"
+
 namespace planner::toml_text {
 namespace {
 
@@ -28,37 +30,17 @@ constexpr std::array kLookAlikes{
     LookAlike{0xFF0C, 0xFF0C, "wide comma", ","},      LookAlike{0xFF1D, 0xFF1D, "wide equals sign", "="},
 };
 
-struct Decoded {
-  unsigned code = 0;
-  std::size_t bytes = 0;
-};
-
-// Invalid UTF-8 counts as one character for each byte.
-Decoded decode(std::string_view text, std::size_t at) {
-  if (at >= text.size()) return {0, 0};
-  const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(peek(text, i)) & 0xFFu; };
-  const unsigned lead = byte(at);
-  if (lead < 0xC0) return {lead, 1};
-  const std::size_t bytes = lead < 0xE0 ? 2 : lead < 0xF0 ? 3 : 4;
-  unsigned code = lead & (lead < 0xE0 ? 0x1Fu : lead < 0xF0 ? 0x0Fu : 0x07u);
-  for (std::size_t i = 1; i < bytes; ++i) {
-    if ((byte(at + i) & 0xC0u) != 0x80u) return {lead, 1};
-    code = (code << 6) | (byte(at + i) & 0x3Fu);
-  }
-  return {code, bytes};
-}
-
 }  // namespace
 
 std::optional<Pasted> pasted_at(std::string_view text, std::size_t at) {
   if (static_cast<unsigned char>(peek(text, at)) < 0xC2) return std::nullopt;
-  const auto [code, bytes] = decode(text, at);
+  const auto [code, bytes, is_valid] = text::character_at(text, at);
   for (const LookAlike& it : kLookAlikes) {
     if (code < it.first || code > it.last) continue;
     const bool blank = it.instead == " ";
     const std::string shown = blank ? "" : fmt::format(" {}", text.substr(at, bytes));
-    return Pasted{bytes, fmt::format("{}{} U+{:04X}, pasted from a web page", it.name, shown, code), it.instead,
-                  blank ? "replace it by an ordinary space" : fmt::format("write {} instead", it.instead)};
+    return Pasted{bytes, fmt::format("{}{} U+{:04X}, pasted from a web page", it.name, shown, unsigned{code}),
+                  it.instead, blank ? "replace it by an ordinary space" : fmt::format("write {} instead", it.instead)};
   }
   return std::nullopt;
 }
@@ -74,13 +56,13 @@ std::string describe_character(std::string_view text, std::size_t at) {
   if (at >= text.size()) return "the end of the file";
   if (c == '\n' || text.substr(at, 2) == "\r\n") return "the end of the line";
   if (c == '\r') return "a carriage return (U+000D) that ends no line";
-  const auto [code, bytes] = decode(text, at);
+  const auto [code, bytes, is_valid] = text::character_at(text, at);
   if (c == '\t' || c == ' ') return "a blank";
-  if (is_control(c)) return fmt::format("control character U+{:04X}", code);
+  if (is_control(c)) return fmt::format("control character U+{:04X}", unsigned{code});
   if (bytes == 1) return std::string(1, c);
-  return fmt::format("{} (U+{:04X})", text.substr(at, bytes), code);
+  return fmt::format("{} (U+{:04X})", text.substr(at, bytes), unsigned{code});
 }
 
-std::size_t character_bytes(std::string_view text, std::size_t at) { return decode(text, at).bytes; }
+std::size_t character_bytes(std::string_view text, std::size_t at) { return text::character_at(text, at).bytes; }
 
 }  // namespace planner::toml_text

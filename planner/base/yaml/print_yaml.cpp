@@ -10,13 +10,13 @@
 #include <utility>
 
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/utf8.hpp"
 #include "planner/base/yaml/yaml_scalar.hpp"
 
 namespace planner::yaml {
 namespace {
 
 constexpr std::size_t kLongestKey = 1000;  // YAML requires "? " before a key of more than 1024 characters
-constexpr char32_t kReplacement = 0xFFFD;
 
 /// For each byte, whether a text without quotes may hold it.
 constexpr std::array<bool, 256> kIsPlain = [] {
@@ -37,31 +37,6 @@ bool is_plain(std::string_view text) {
     return false;
   return std::ranges::none_of(
       kWords, [&](std::string_view word) { return word.size() == text.size() && text::same_word(word, text); });
-}
-
-/// Removes and returns the first character.
-char32_t next_character(std::string_view& text) {
-  const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(text[i]); };
-  const unsigned char first = byte(0);
-  const std::size_t length = first < 0x80   ? 1
-                             : first < 0xC2 ? 0
-                             : first < 0xE0 ? 2
-                             : first < 0xF0 ? 3
-                             : first < 0xF5 ? 4
-                                            : 0;
-  char32_t code = first < 0x80 ? first : first & (0x7FU >> length);
-  bool valid = length > 0 && length <= text.size();
-  for (std::size_t i = 1; valid && i < length; ++i) {
-    valid = (byte(i) & 0xC0U) == 0x80U;
-    code = (code << 6U) | (byte(i) & 0x3FU);
-  }
-  constexpr std::array<char32_t, 5> kLeast = {0, 0, 0x80, 0x800, 0x10000};
-  if (!valid || code < kLeast[length] || code > 0x10FFFF || (code >= 0xD800 && code <= 0xDFFF)) {
-    text.remove_prefix(1);
-    return kReplacement;
-  }
-  text.remove_prefix(length);
-  return code;
 }
 
 /// Escapes control characters, line breaks of any YAML version, and characters that are invisible or change the text
@@ -85,16 +60,16 @@ std::string escaped(char32_t code) {
 
 void append_escaped(std::string_view text, std::string_view backslashed, std::string& out) {
   while (!text.empty()) {
-    const std::string_view before = text;
-    const char32_t code = next_character(text);
-    if (code == kReplacement) {
+    const auto [code, bytes, is_valid] = text::character_at(text, 0);
+    if (!is_valid) {
       out += "\xEF\xBF\xBD";
     } else if (needs_escape(code)) {
       out += escaped(code);
     } else {
       if (code < 0x80 && std::ranges::count(backslashed, static_cast<char>(code)) > 0) out += '\\';
-      for (const char byte : before.substr(0, before.size() - text.size())) out += byte;
+      for (const char byte : text.substr(0, bytes)) out += byte;
     }
+    text.remove_prefix(bytes);
   }
 }
 

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/utf8.hpp"
 #include "planner/base/toml_text/character.hpp"
 
 namespace planner::live {
@@ -19,32 +20,17 @@ std::size_t blank_bytes(std::string_view name, std::size_t at) {
   return pasted ? pasted->bytes : 0;
 }
 
-/// Returns the code point of a character of two or three bytes.
-unsigned code_of_letter(std::string_view bytes) {
-  unsigned code = static_cast<unsigned char>(bytes[0]) & (bytes.size() == 2 ? 0x1FU : 0x0FU);
-  for (const char next : bytes.substr(1)) code = code << 6U | (static_cast<unsigned char>(next) & 0x3FU);
-  return code;
-}
-
-/// Returns the letter in lower case and without accents, which a Mac writes as characters of their own.
-std::string plain_letter(std::string_view bytes) {
-  // The table ends at U+017F. A dot marks a character that is not a letter with an accent.
-  constexpr std::string_view kFrom0xC0 =
-      "aaaaaaaceeeeiiiidnooooo.ouuuuyt.aaaaaaaceeeeiiiidnooooo.ouuuuyty"
-      "aaaaaaccccccccddddeeeeeeeeeegggggggghhhhiiiiiiiiiiiijjkkklllllll"
-      "lllnnnnnnnnnoooooooorrrrrrssssssssttttttuuuuuuuuuuuuwwyyyzzzzzzs";
-  static_assert(kFrom0xC0.size() == 0x180 - 0xC0);
-  if (bytes.size() != 2 && bytes.size() != 3) return text::lower_case(bytes);
-  unsigned code = code_of_letter(bytes);
-  const auto within = [&code](unsigned first, unsigned last) { return code >= first && code <= last; };
-  if (within(0x300, 0x36F)) return {};
-  if (within(0xC0, 0x17F) && kFrom0xC0[code - 0xC0] != '.') return {kFrom0xC0[code - 0xC0]};
-  // This range has the full-width forms of ASCII.
-  if (within(0xFF01, 0xFF5E)) return {text::lower_case(static_cast<char>(code - 0xFEE0))};
-  if (within(0x2010, 0x2015)) return "-";
-  if (!within(0x391, 0x3A9) && !within(0x400, 0x42F)) return std::string(bytes);
-  code += within(0x400, 0x40F) ? 0x50U : 0x20U;
-  return {static_cast<char>(0xC0U | code >> 6U), static_cast<char>(0x80U | (code & 0x3FU))};
+/// Returns the character in lower case and without accents, which a Mac writes as characters of their own.
+std::string plain_letter(char32_t character) {
+  // Unicode does not take these letters apart.
+  constexpr std::u32string_view kWhole = U"æðøþđħıĸłŋœŧ", kPlain = U"adotdhiklnot";
+  std::string plain;
+  for (char32_t code : text::case_folded(character)) {
+    if (const std::size_t at = kWhole.find(code); at != kWhole.npos) code = kPlain[at];
+    const bool is_accent = code >= 0x300 && code <= 0x36F, is_dash = code >= 0x2010 && code <= 0x2015;
+    if (!is_accent) plain += is_dash ? "-" : text::utf8_of(code);
+  }
+  return plain;
 }
 
 /// "fsn1 (moved in May)" is fsn1, if another node is there.
@@ -63,8 +49,8 @@ void drop_remarks(std::vector<Location>& locations) {
 std::string name_key(std::string_view name) {
   std::string key;
   for (std::size_t at = 0; at < name.size();) {
-    const std::size_t blank = blank_bytes(name, at), bytes = blank > 0 ? blank : toml_text::character_bytes(name, at);
-    if (blank == 0) key += plain_letter(name.substr(at, bytes));
+    const auto [code, bytes, is_valid] = text::character_at(name, at);
+    if (blank_bytes(name, at) == 0) key += is_valid ? plain_letter(code) : std::string(1, name[at]);
     at += bytes;
   }
   if (key.size() > 1 && key.ends_with('.')) key.pop_back();

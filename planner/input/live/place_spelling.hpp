@@ -10,8 +10,8 @@
 
 namespace planner::live {
 
-/// Returns a key for comparing names. It has Latin, Greek and Cyrillic letters in lower case, and has no accents, no
-/// final period and no whitespace, including no-break and invisible spaces.
+/// Returns a key for comparing names. It is in lower case, and has no accents, no final period and no whitespace,
+/// including no-break and invisible spaces.
 std::string name_key(std::string_view name);
 
 /// Returns the name_key() without leading zeros, and without hyphens and underscores unless they separate two numbers.
