@@ -22,11 +22,12 @@
 
 #include "cli/console/error.hpp"
 #include "cli/process/process.hpp"
+#include "cli/rehearse/http.hpp"
 
 namespace cli::inline rehearse {
 namespace {
 
-constexpr time_t kPatienceS = 1;  // of a client, for each step of a request
+constexpr time_t kPatienceS = 1;  // of a client, for a name and for a request
 constexpr double kPauseS = 0.1;   // between two requests of one client
 constexpr int kDnsPort = 53;
 
@@ -91,29 +92,12 @@ bool fork_to(const Door& door) {
   return true;
 }
 
-int new_socket() {
-  const int socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  const timeval patience{kPatienceS, 0};
-  ::setsockopt(socket, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
-  ::setsockopt(socket, SOL_SOCKET, SO_SNDTIMEO, &patience, sizeof patience);  // of connect too
-  return socket;
-}
-
 sockaddr_in address_of(const Door& door) {
   sockaddr_in address{};
   address.sin_family = AF_INET;
   address.sin_port = htons(static_cast<std::uint16_t>(door.port));
   inet_pton(AF_INET, door.address.c_str(), &address.sin_addr);
   return address;
-}
-
-bool send_all(int socket, std::string_view text) {
-  while (!text.empty()) {
-    const ssize_t sent = ::send(socket, text.data(), text.size(), 0);
-    if (sent <= 0) return false;
-    text.remove_prefix(static_cast<std::size_t>(sent));
-  }
-  return true;
 }
 
 [[noreturn]] void serve(const Door& door, const std::string& name) {
@@ -124,15 +108,15 @@ bool send_all(int socket, std::string_view text) {
   const sockaddr_in address = address_of(door);
   if (::bind(listener, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0 || ::listen(listener, 64) != 0)
     _exit(EXIT_FAILURE);
-  const std::string answer =
-      fmt::format("HTTP/1.0 200 OK\r\nContent-Length: {}\r\nConnection: close\r\n\r\n{}", name.size(), name);
+  const std::string answer = bytes_of(HttpReply{.status = 200, .body = name, .headers = {{"Connection", "close"}}});
   std::array<char, 4096> request;
   for (;;) {
     const int client = ::accept4(listener, nullptr, nullptr, SOCK_CLOEXEC);
     if (client < 0) continue;
     const timeval patience{kPatienceS, 0};
     ::setsockopt(client, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
-    if (::recv(client, request.data(), request.size(), 0) > 0) send_all(client, answer);  // a mere check sends nothing
+    if (::recv(client, request.data(), request.size(), 0) > 0)  // a mere check sends nothing
+      ::send(client, answer.data(), answer.size(), 0);
     ::close(client);
   }
 }
@@ -158,19 +142,9 @@ std::string resolve(const Door& door, std::size_t turn) {
 
 /// Who answers; empty: nobody in time, or with another status than 200.
 std::string ask(const Door& door) {
-  const int socket = new_socket();
-  const sockaddr_in address = address_of(door);
-  std::string answer;
-  if (::connect(socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0 &&
-      send_all(socket, "GET / HTTP/1.0\r\n\r\n")) {
-    std::array<char, 4096> part;
-    for (ssize_t got = 0; (got = ::recv(socket, part.data(), part.size(), 0)) > 0;)
-      answer.append(part.data(), static_cast<std::size_t>(got));
-  }
-  ::close(socket);
-  const std::size_t body = answer.find("\r\n\r\n");
-  const bool good = answer.starts_with("HTTP/1.") && answer.find(" 200 ") == 8 && body != std::string::npos;
-  return good ? answer.substr(body + 4) : "";
+  const HttpRequest request{.path = "/", .host = door.address, .limit = kPatienceS};
+  const HttpReply reply = http_to_address(door.address, door.port, request);
+  return reply.status == 200 ? reply.body : "";
 }
 
 /// Lines of a few hundred bytes at most, so that those of several clients do not mix.
