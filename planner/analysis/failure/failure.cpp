@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/split.hpp>
 #include <optional>
 
 #include "planner/analysis/quorum/unplaced_managers.hpp"
@@ -66,11 +67,7 @@ std::optional<Named> find(const model::Topology& topology, std::string_view name
 /// "a,b" is a and b.
 std::vector<std::string_view> split(std::string_view list) {
   std::vector<std::string_view> parts;
-  for (std::size_t start = 0; start <= list.size();) {
-    const std::size_t end = std::min(list.find(',', start), list.size());
-    parts.push_back(list.substr(start, end - start));
-    start = end + 1;
-  }
+  boost::split(parts, list, [](char c) { return c == ','; });
   return parts;
 }
 

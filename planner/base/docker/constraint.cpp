@@ -3,17 +3,12 @@
 #include <algorithm>
 
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/trim.hpp"
 
 namespace planner::docker {
 namespace {
 
 bool is_blank(char c) { return c == ' ' || c == '\t' || c == '\n' || c == '\v' || c == '\f' || c == '\r'; }
-
-std::string_view trim(std::string_view text) {
-  while (!text.empty() && is_blank(text.front())) text.remove_prefix(1);
-  while (!text.empty() && is_blank(text.back())) text.remove_suffix(1);
-  return text;
-}
 
 }  // namespace
 
@@ -25,7 +20,7 @@ bool is_label_key(std::string_view text) {
 
 bool is_label_value(std::string_view text) {
   constexpr std::string_view kAlso = ":-_.*()?+[]\\^$|/";
-  if (trim(text).empty() || trim(text) != text) return false;  // Swarm trims the value before it compares
+  if (text::trim(text).empty() || text::trim(text) != text) return false;  // Swarm trims the value before it compares
   return std::all_of(text.begin(), text.end(), [&](char c) {
     return text::is_ascii_alnum(c) || (is_blank(c) && c != '\v') || kAlso.find(c) != std::string_view::npos;
   });
@@ -35,8 +30,8 @@ std::optional<Constraint> parse_constraint(std::string_view text) {
   const bool equal = text.find("==") != std::string_view::npos;  // searched first, as in Swarm
   const std::size_t at = text.find(equal ? "==" : "!=");
   if (at == std::string_view::npos) return std::nullopt;
-  const std::string_view key = trim(text.substr(0, at));
-  const std::string_view value = trim(text.substr(at + 2));
+  const std::string_view key = text::trim(text.substr(0, at));
+  const std::string_view value = text::trim(text.substr(at + 2));
   if (!is_label_key(key) || !is_label_value(value)) return std::nullopt;
   return Constraint{std::string(key), equal, std::string(value)};
 }

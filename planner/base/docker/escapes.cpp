@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <boost/algorithm/string/replace.hpp>
 #include <vector>
 
 #include "planner/base/docker/names.hpp"
@@ -26,9 +27,7 @@ std::string escape_braces(std::string_view value) {
   const auto has = [&](std::string_view word) { return value.find(word) != std::string_view::npos; };
   std::string text(value);
   if (!has(kBegin) || is_task_template(value) || has(".Service") || has(".Node") || has(".Task")) return text;
-  for (std::size_t at = text.find(kBegin); at != std::string::npos; at = text.find(kBegin, at + kPrinted.size()))
-    text.replace(at, kBegin.size(), kPrinted);
-  return text;
+  return boost::replace_all_copy(text, kBegin, kPrinted);
 }
 
 std::string escape_hashes(std::string_view command, const model::Variables& values) {

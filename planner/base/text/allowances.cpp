@@ -7,17 +7,12 @@
 
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/text_position.hpp"
+#include "planner/base/text/trim.hpp"
 
 namespace planner::text {
 namespace {
 
 constexpr std::string_view kBlanks = " \t";
-
-std::string_view trim(std::string_view text) {
-  const std::size_t first = text.find_first_not_of(" \t\r");
-  if (first == std::string_view::npos) return {};
-  return text.substr(first, text.find_last_not_of(" \t\r") - first + 1);
-}
 
 /// Removes and returns the first word of `text`.
 std::string_view take_word(std::string_view& text) {

@@ -14,6 +14,7 @@ std::string decode_base64(std::string_view text, void (*choose_alphabet)(base64_
   base64_decode_ctx decoder{};
   choose_alphabet(&decoder);
   if (base64_decode_update(&decoder, &size, bytes.data(), text.size(), text.data()) == 0) return "";
+  if (base64_decode_final(&decoder) == 0) return "";
   bytes.resize(size);
   return {bytes.begin(), bytes.end()};
 }

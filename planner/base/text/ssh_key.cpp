@@ -2,7 +2,6 @@
 // which follow: RFC 4253, 6.6; RFC 5656, 3.1; RFC 8709, 4; PROTOCOL.u2f of OpenSSH.
 #include "planner/base/text/ssh_key.hpp"
 
-#include <nettle/base64.h>
 #include <nettle/bignum.h>
 #include <nettle/ecc-curve.h>
 #include <nettle/ecc.h>
@@ -11,9 +10,11 @@
 #include <array>
 #include <bit>
 #include <cstdint>
-#include <optional>
 #include <span>
 #include <vector>
+
+#include "planner/base/text/base64.hpp"
+#include "planner/base/text/trim.hpp"
 
 namespace planner::text {
 namespace {
@@ -80,17 +81,6 @@ constexpr auto kSshKeyTypes = std::to_array<SshKeyType>({
     {"ecdsa-sha2-nistp521", 3, is_nistp521_key},
 });
 
-std::optional<std::vector<std::uint8_t>> key_bytes(std::string_view base64) {
-  std::vector<std::uint8_t> bytes(BASE64_DECODE_LENGTH(base64.size()));
-  std::size_t size = bytes.size();
-  base64_decode_ctx decoder;
-  base64_decode_init(&decoder);
-  if (base64_decode_update(&decoder, &size, bytes.data(), base64.size(), base64.data()) == 0) return std::nullopt;
-  if (base64_decode_final(&decoder) == 0) return std::nullopt;
-  bytes.resize(size);
-  return bytes;
-}
-
 /// Splits the bytes into fields. Returns no fields if the bytes end inside one.
 KeyFields key_fields(KeyBytes bytes) {
   KeyFields fields;
@@ -107,20 +97,15 @@ KeyFields key_fields(KeyBytes bytes) {
 
 }  // namespace
 
-std::string_view key_line(std::string_view written) {
-  constexpr std::string_view kAroundKey = " \t\r\n";
-  written.remove_prefix(std::min(written.find_first_not_of(kAroundKey), written.size()));
-  return written.substr(0, written.find_last_not_of(kAroundKey) + 1);
-}
-
 std::string ssh_key_fault(std::string_view line) {
   const std::string_view name = line.substr(0, line.find_first_of(" \t"));
-  const std::string_view rest = key_line(line.substr(name.size()));
+  const std::string_view rest = trim(line.substr(name.size()));
   if (name.ends_with("-cert-v01@openssh.com")) return "is a certificate, which sshd does not take in place of its key";
   const auto* const type = std::ranges::find(kSshKeyTypes, name, &SshKeyType::name);
   if (type == kSshKeyTypes.end()) return "begins with a type that OpenSSH does not have";
-  const std::optional<std::vector<std::uint8_t>> bytes = key_bytes(rest.substr(0, rest.find_first_of(" \t")));
-  const KeyFields fields = bytes ? key_fields(*bytes) : KeyFields();
+  const std::string decoded = from_base64(rest.substr(0, rest.find_first_of(" \t")));
+  const std::vector<std::uint8_t> bytes(decoded.begin(), decoded.end());
+  const KeyFields fields = key_fields(bytes);
   if (!fields.empty() && !spells(fields.front(), name)) return "is not of the type that its first word names";
   if (fields.size() != type->fields) return "is cut off, or has a blank or a wrong character in it";
   if (!type->is_key(fields)) return "is damaged, or of a size that OpenSSH refuses";

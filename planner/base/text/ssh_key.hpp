@@ -5,9 +5,6 @@
 
 namespace planner::text {
 
-/// Returns the line without the blanks and line breaks around it.
-std::string_view key_line(std::string_view written);
-
 /// Returns why sshd cannot use the line "TYPE BASE64 [COMMENT]" in authorized_keys, as the rest of a sentence about the
 /// key: "is cut off …". Returns an empty string if the key is valid.
 std::string ssh_key_fault(std::string_view line);

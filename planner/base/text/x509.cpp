@@ -5,22 +5,20 @@
 #include "planner/base/text/x509.hpp"
 
 #include <nettle/asn1.h>
-#include <nettle/base64.h>
 
 #include <cstdint>
 #include <vector>
 
+#include "planner/base/text/base64.hpp"
+
 namespace planner::text {
 
 std::string not_after(std::string_view base64) {
-  std::vector<std::uint8_t> der(BASE64_DECODE_LENGTH(base64.size()));
-  std::size_t size = der.size();
-  base64_decode_ctx decoder;
-  base64_decode_init(&decoder);
-  if (base64_decode_update(&decoder, &size, der.data(), base64.size(), base64.data()) == 0) return "";
+  const std::string decoded = from_base64(base64);
+  const std::vector<std::uint8_t> der(decoded.begin(), decoded.end());
 
   asn1_der_iterator certificate, part, field, time;
-  if (asn1_der_iterator_first(&certificate, size, der.data()) != ASN1_ITERATOR_CONSTRUCTED ||
+  if (asn1_der_iterator_first(&certificate, der.size(), der.data()) != ASN1_ITERATOR_CONSTRUCTED ||
       asn1_der_decode_constructed(&certificate, &part) != ASN1_ITERATOR_CONSTRUCTED)
     return "";
   const asn1_iterator_result first = asn1_der_decode_constructed(&part, &field);

@@ -5,7 +5,7 @@
 #include "planner/base/docker/address.hpp"
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/names.hpp"
-#include "planner/base/text/ssh_key.hpp"
+#include "planner/base/text/trim.hpp"
 
 namespace planner::layout {
 namespace {
@@ -38,10 +38,10 @@ bool is_host_pattern(std::string_view text) {
 
 /// The Base64 of a key begins with the length of its type, whose first three bytes are 0. resolve_login reads the rest.
 bool looks_like_public_key(std::string_view written) {
-  const std::string_view line = text::key_line(written);
+  const std::string_view line = text::trim(written);
   const std::string_view type = line.substr(0, line.find_first_of(" \t"));
   if (!type.starts_with("ssh-") && !type.starts_with("ecdsa-") && !type.starts_with("sk-")) return false;
-  return text::key_line(line.substr(type.size())).starts_with("AAAA") && line.find_first_of("\r\n") == line.npos;
+  return text::trim(line.substr(type.size())).starts_with("AAAA") && line.find_first_of("\r\n") == line.npos;
 }
 
 bool is_not_empty(std::string_view text) { return !text.empty(); }

@@ -5,6 +5,7 @@
 #include <array>
 
 #include "planner/base/text/ssh_key.hpp"
+#include "planner/base/text/trim.hpp"
 #include "planner/input/layout/resolve.hpp"
 
 namespace planner::layout {
@@ -31,7 +32,7 @@ void resolve_login(Resolver& resolver) {
   if (!spec) return;
   model::Network& network = resolver.cluster.network;
   for (const Located<std::string>& key : spec->ssh_keys) {
-    network.ssh_keys.emplace_back(text::key_line(key.value));
+    network.ssh_keys.emplace_back(text::trim(key.value));
     if (const std::string fault = text::ssh_key_fault(network.ssh_keys.back()); !fault.empty())
       resolver.decoder.error(
           "invalid-value", key.where,

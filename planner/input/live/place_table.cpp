@@ -11,6 +11,7 @@
 #include <optional>
 #include <utility>
 
+#include "planner/base/text/trim.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/live/place_spelling.hpp"
 #include "planner/input/tables/csv_rows.hpp"
@@ -120,8 +121,7 @@ std::string unmarked(const std::string& cell) {
   const std::string whole = without_blanks_around(cell);
   std::string_view value = whole;
   value = value.substr(0, std::min({value.find(" #"), value.find("<-"), value.find("<="), value.find("←")}));
-  value.remove_prefix(std::min(value.find_first_not_of(kMarks), value.size()));
-  value = value.substr(0, value.find_last_not_of(kMarks) + 1);
+  value = text::trim(value, kMarks);
   if (value.starts_with('[') && value.ends_with(']')) value = value.substr(1, value.size() - 2);
   return value.empty() ? whole : std::string(value);
 }

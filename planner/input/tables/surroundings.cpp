@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/trim.hpp"
 
 namespace planner::tables {
 namespace {
@@ -43,10 +44,7 @@ std::string_view take_line(std::string_view& text) {
   return line;
 }
 
-std::string_view trimmed(std::string_view text) {
-  text = from_first_word(text);
-  return text.substr(0, text.find_last_not_of(" \t\r\n") + 1);
-}
+std::string_view trimmed(std::string_view text) { return text::trim(text, " \t\r\n"); }
 
 bool is_fence(std::string_view line) { return begins_with_any(from_first_word(line), {"```", "~~~"}); }
 

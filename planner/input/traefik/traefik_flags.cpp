@@ -6,6 +6,7 @@
 
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/trim.hpp"
 #include "planner/base/text/word_list.hpp"
 
 namespace planner::traefik {
@@ -32,11 +33,7 @@ bool has_value_among(const Flag& flag, std::string_view values) {
 }
 
 /// Removes what a shell removes around a word: blanks, quotes and the backslash that continues a line.
-std::string_view bare(std::string_view word) {
-  constexpr std::string_view kOfShell = " \t\r\\\"'";
-  word.remove_prefix(std::min(word.find_first_not_of(kOfShell), word.size()));
-  return word.substr(0, word.find_last_not_of(kOfShell) + 1);
-}
+std::string_view bare(std::string_view word) { return text::trim(word, " \t\r\\\"'"); }
 
 /// Splits one argument, which may be a whole command or script, at line breaks and before each flag. A value keeps its
 /// spaces, as in "--providers.swarm.constraints=Label(`a`, `b`)".

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/replace.hpp>
 #include <cmath>
 
 #include "planner/analysis/failure/failure.hpp"
@@ -31,9 +32,7 @@ struct Cards {
 std::string reached(const std::string& id, const std::string& time) {
   std::string words = id;
   if (!time.empty()) words += ' ' + time;
-  for (std::size_t at = words.find(' '); at != std::string::npos; at = words.find(' ', at))
-    words.replace(at, 1, "\u00A0");
-  return words;
+  return boost::replace_all_copy(words, " ", "\u00A0");
 }
 
 void add_edge_notes(const Cards& cards, model::PlaceIndex index, Card& card) {

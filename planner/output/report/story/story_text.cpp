@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/replace.hpp>
 #include <numeric>
 
 #include "planner/base/text/visible_text.hpp"
@@ -69,12 +70,6 @@ int widest_line(const Lines& lines) {
   return width;
 }
 
-std::string replaced(std::string text, std::string_view old, std::string_view by) {
-  for (std::size_t at = text.find(old); at != std::string::npos; at = text.find(old, at + by.size()))
-    text.replace(at, old.size(), by);
-  return text;
-}
-
 /// "ok, at least 6 of 7" breaks after its comma first, and never inside "6 of 7". A longer cell breaks as a sentence
 /// does.
 Lines wrap_cell(const std::string& cell, int width) {
@@ -86,8 +81,8 @@ Lines wrap_cell(const std::string& cell, int width) {
     if (!lines.empty() && text::width_of(lines.back()) + 1 + text::width_of(clause) <= width)
       lines.back() += " " + clause;
     else
-      for (const std::string& line : text::wrap(replaced(clause, " of ", "~of~"), width))
-        lines.push_back(replaced(line, "~of~", " of "));
+      for (const std::string& line : text::wrap(boost::replace_all_copy(clause, " of ", "~of~"), width))
+        lines.push_back(boost::replace_all_copy(line, "~of~", " of "));
   }
   return lines;
 }
