@@ -218,8 +218,8 @@ TEST_CASE("a simulation names overloaded workers though DNS does not change, and
 
 TEST_CASE("a region that an override puts first is not compared with nearer ones") {
   const auto from = [](const std::string& country) {
-    return pipeline::resolve_name("[dns]\n[dns.overrides]\nFR = [\"us\"]\n" + two_groups, "cluster.toml", {country},
-                                  {}, "text")
+    return pipeline::resolve_name("[dns]\n[dns.overrides]\nFR = [\"us\"]\n" + two_groups, "cluster.toml", {country}, {},
+                                  "text")
         .content;
   };
   CHECK(from("FR").find("us.iad") != std::string::npos);
