@@ -52,8 +52,8 @@ Xml map_html(const diagram::Diagram& diagram) {
   diagram::Sheet sheet;
   const diagram::Box box = diagram::draw_map(sheet, diagram, 0, 0, kMapWidth, diagram::Marks::by_script);
   if (box.height == 0) return {};
-  return Xml("<div class=\"map scrolls\"><svg viewBox=\"0 0 {} {}\" role=\"img\" aria-label=\"A map of the "
-             "sites\">\n{}</svg></div>\n",
+  return Xml("<div class=\"map scrolls\" tabindex=\"0\"><svg viewBox=\"0 0 {} {}\" role=\"img\" aria-label=\"A map "
+             "of the sites\">\n{}</svg></div>\n",
              box.width, box.height, sheet.text) +
          fixed::map_legend + (diagram.edges.empty() ? Xml() : Xml(fixed::map_legend_of_edges)) + "</p>\n";
 }
@@ -93,13 +93,11 @@ Xml board_html(const rules::Facts& facts, const std::vector<Suggestion>& suggest
       model::count_places(facts.cluster.topology, model::Level::zone) > 0 && facts.cluster.has_layout();
   return fixed::board_start +
          Xml("<p class=\"scripted\" hidden>Click {} to simulate its failure. Click it again to restore it.\n"
-             "The URL saves your selection, so you can share it.</p>\n",
+             "Escape restores everything. The URL saves your selection, so you can share it.</p>\n",
              has_places ? "a region, a zone or a node" : "a node") +
-         switch_html(suggestions) +
-         Xml("<div class=\"board\">\n<div id=\"verdict\" role=\"status\"{}><p>{}</p></div>\n<div "
-             "id=\"layout\">\n{}{}</div>\n",
-             state, diagram.headline, map_first ? map : tiles, map_first ? tiles : map) +
-         fixed::board_end;
+         switch_html(suggestions) + fixed::banner_start +
+         Xml("<div id=\"verdict\" role=\"status\"{}><p>{}</p></div>\n", state, diagram.headline) + fixed::banner_end +
+         Xml("<div id=\"layout\">\n{}{}</div>\n", map_first ? map : tiles, map_first ? tiles : map) + fixed::board_end;
 }
 
 /// On a narrow screen the first fix must come before the long table.
@@ -118,12 +116,16 @@ Xml emit_report_html(const report::Report& report) {
   const auto leads = [](const report::Section& section) {
     return section.purpose != report::Purpose::other && section.purpose != report::Purpose::pointers;
   };
-  const auto rest = std::find_if(story.sections.rbegin(), story.sections.rend(), leads).base();
+  // Without the services, a click would have no answer, and `simulate` refuses the files.
+  const bool simulates = facts.compose_errors.empty();
+  const auto rest =
+      simulates ? std::find_if(story.sections.rbegin(), story.sections.rend(), leads).base() : story.sections.end();
   const std::string layout = facts.cluster.has_layout() ? report::layout_sentence(facts.cluster.topology)
                                                         : "The nodes are made up, and the managers were not checked.";
   Xml html = page_start(story, layout) + "<div class=\"story\">\n";
   const application::State verdict = first_verdict(facts);
   for (auto section = story.sections.begin(); section != rest; ++section) html += section_html(*section, verdict);
+  if (!simulates) return html + "</div>\n" + findings_html(report.findings) + "</main>\n" + fixed::end;
   const std::vector<Suggestion> suggestions = suggestions_of(facts);
   html += "</div>\n" + board_html(facts, suggestions) + findings_html(report.findings);
   for (auto section = rest; section != story.sections.end(); ++section) html += section_html(*section);

@@ -150,7 +150,11 @@ function markPlaces({ loss, shares, edges }) {
     shape.dataset.state = loss.places[place] || (hit && !up.some(Boolean)) ? "down" : hit ? "hit" : "up";
     // The counts of a place that is down are crossed out.
     const counted = countWords(shape.dataset.state === 'down' ? nodes : up, nodes);
-    for (const words of shape.querySelectorAll(':scope>.counts')) words.textContent = counted;
+    const oneDownOfEach = nodes.map((count) => count - 1);
+    for (const words of shape.querySelectorAll(":scope>.counts")) {
+      words.textContent = counted;
+      words.setAttribute("data-longest", countWords(oneDownOfEach, nodes));
+    }
     shape.toggleAttribute("data-homeless", homeless.has(place));
     const share = shares && shares.users.get(place);
     const served = homeless.has(place) ? "fails" : "gets";
@@ -277,6 +281,9 @@ let chosen = readAddress();
 for (const part of all(".scripted")) part.hidden = false;
 all("#layout")[0].addEventListener("click", toggle);
 all("#restore")[0].addEventListener("click", () => go([], chosen.layout));
+addEventListener("keydown", (event) => {
+  if (event.key === "Escape") go([], chosen.layout);
+});
 for (const input of document.querySelectorAll("input")) {
   input.addEventListener("change", () => go(chosen.failed, input.value));
 }

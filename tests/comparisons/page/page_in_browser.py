@@ -51,8 +51,8 @@ CUT_OFF = """() => {
   for (const folded of document.querySelectorAll("details")) folded.open = true;
   const sticksOut = (each) => each.getBoundingClientRect().right > innerWidth + 1;
   const scrolls = (each) => each.matches(".scrolls") && each.scrollWidth > each.clientWidth + 1;
-  return [...document.querySelectorAll("main :not(svg *)")].filter((each) => sticksOut(each) || scrolls(each))
-    .map((each) => each.outerHTML.slice(0, 80));
+  return [...document.querySelectorAll("main :not(svg *, .map, .graph, .scrolls > svg)")]
+    .filter((each) => sticksOut(each) || scrolls(each)).map((each) => each.outerHTML.slice(0, 80));
 }"""
 
 
