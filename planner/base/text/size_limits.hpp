@@ -30,6 +30,8 @@ constexpr std::size_t kMostCopiedBytes = 50'000'000;  // of labels and names tha
 // Stack files, compose files and env files.
 constexpr std::size_t kLargestYaml = std::size_t{4} << 20;  // bytes
 constexpr std::size_t kMostYamlValues = 400'000;            // with keys; an alias counts with its content
+constexpr std::size_t kDeepestYaml = 100;                   // levels of mappings and lists
+constexpr std::size_t kLongestMergeChain = 400;             // mappings of which each merges the next with <<
 constexpr std::size_t kMostStackServices = 30'000;
 constexpr std::size_t kMostRepeatedNameBytes = 40'000'000;     // the name of a service, once for each of its values
 constexpr std::size_t kLargestEnvFile = std::size_t{1} << 20;  // bytes

@@ -26,7 +26,6 @@ namespace {
 
 constexpr std::size_t kMostRefusals = 1000;
 constexpr std::size_t kValueBytes = 64;  // longer strings count as several values, since aliases can repeat them
-constexpr std::size_t kDeepest = 100;
 
 /// Ends the parsing with a reason.
 struct Stop {
@@ -99,6 +98,7 @@ class Reader {
   text::TextIndex index_;
   std::vector<YamlNode> nodes_;
   std::vector<const YamlNode*> around_;  // the nodes around the current value
+  std::size_t levels_ = 0, merges_ = 0;  // Of those, so many are values, and so many are merged mappings.
 };
 
 void Reader::enter(const YamlNode& node) {
@@ -106,9 +106,6 @@ void Reader::enter(const YamlNode& node) {
     throw Stop{"invalid-syntax", "this anchor contains an alias of itself, so it has no end",
                "repeat what is meant instead of its anchor", range_of(node)};
   around_.push_back(&node);
-  if (around_.size() > kDeepest)
-    throw Stop{"invalid-syntax", "this YAML is nested too deep to be read",
-               "take out what is nested: a stack file has about ten levels", range_of(node)};
 }
 
 void Reader::refuse(const YamlNode& at, std::string message, std::string help) {
@@ -154,8 +151,12 @@ void Reader::merge(const YamlNode& from, Keys& keys, std::vector<YamlField>& out
     return refuse(from, "<< merges what is not a mapping: docker stack deploy refuses the file",
                   "give << the alias of a mapping, or a list of such aliases");
   enter(from);
+  if (++merges_ > text::kLongestMergeChain)
+    throw Stop{"too-large", fmt::format("this mapping ends a chain of more than {} merges", text::kLongestMergeChain),
+               "merge the anchors side by side, as in <<: [*first, *second]", range_of(from)};
   own_entries(from, keys, out);
   merged_entries(from, keys, out);
+  --merges_;
   around_.pop_back();
 }
 
@@ -184,6 +185,9 @@ YamlValue Reader::value(const YamlNode& node) {
   if (node.tag.size() > 1 && node.tag[0] == '!') value.tag = node.tag;
   if (!node.is_sequence() && !node.is_mapping()) return value;
   enter(node);
+  if (++levels_ > text::kDeepestYaml)
+    throw Stop{"invalid-syntax", "this YAML is nested too deep to be read",
+               "take out what is nested: a stack file has about ten levels", range_of(node)};
   value.kind = node.is_mapping() ? YamlValue::Kind::mapping : YamlValue::Kind::sequence;
   if (node.is_mapping()) {
     Keys keys;
@@ -194,6 +198,7 @@ YamlValue Reader::value(const YamlNode& node) {
     value.items.reserve(node.children.size());
     for (const std::size_t item : node.children) value.items.push_back(this->value(nodes_[item]));
   }
+  --levels_;
   around_.pop_back();
   return value;
 }
@@ -228,7 +233,7 @@ YamlReading refused(std::string_view file, Stop stop) {
 }
 
 YamlReading read(std::string_view yaml, std::string_view file) {
-  YamlNodes nodes = read_yaml_nodes(yaml, kDeepest);
+  YamlNodes nodes = read_yaml_nodes(yaml, text::kDeepestYaml);
   YamlReading reading;
   if (nodes.mistake) {
     reading.findings.push_back(text::syntax_finding(yaml, file, *nodes.mistake));

@@ -65,7 +65,10 @@ Reading read_cluster(std::string_view text, std::string_view file, const model::
   SpecReading reading = read_spec(text, file, read);
   Decoder decoder{std::string(file), std::move(reading.findings), reading.complete, std::move(reading.damaged)};
   Resolver resolver{reading.spec, decoder, {}, {}, {}, {}, 0, {}, {}, {}};
-  if (reading.complete && reading.spec.places.empty() && decoder.findings.empty())
+  if (text.find_first_not_of(" \t\r\n") == std::string_view::npos && !file.ends_with(".toml"))
+    decoder.error("invalid-place", {}, "the file is empty, so the command that wrote it may have failed",
+                  "run docker node ls on a manager, and save its output; or write a spec with swarmplan init");
+  else if (reading.complete && reading.spec.places.empty() && decoder.findings.empty())
     decoder.error("invalid-place", {}, "the spec has no region or zone, so there is nothing to plan",
                   "write [fra] on one line and a = { managers = 1, workers = 3 } on the next, or run swarmplan init");
   else if (reading.complete)

@@ -295,6 +295,8 @@ DumpReading read_dump(std::string_view json, std::string_view file) {
                    fmt::format("{} bytes of JSON, at most {} MiB are read", json.size(), text::kLargestDump >> 20),
                    std::string(kSmallerDump));
   json = text::without_byte_order_mark(json);
+  if (json.find_first_not_of(" \t\r\n") == std::string_view::npos)
+    return refused("invalid-syntax", file, {}, "the file is empty, so the command that wrote it may have failed");
   const text::TextIndex index = text::index_text(json);
   Dump dump;
   dump.file = file;

@@ -55,10 +55,11 @@ std::string limits_of_dump() {
 
 std::string limits_of_stack_file() {
   return fmt::format(
-      "A stack or compose file: {}; {} keys and values, aliases expanded; {} entries that deploy refuses. lint "
-      "reads {} services, whose names take {} if counted for each of their values, and lists {} findings of a file.",
-      in_mebibytes(text::kLargestYaml), grouped(text::kMostYamlValues), grouped(text::kMostTroubles),
-      grouped(text::kMostStackServices), in_megabytes(text::kMostRepeatedNameBytes),
+      "A stack or compose file: {}; {} keys and values, aliases expanded; {} levels of nesting; a chain of {} merges; "
+      "{} entries that deploy refuses. lint reads {} services, whose names take {} if counted for each of their "
+      "values, and lists {} findings of a file.",
+      in_mebibytes(text::kLargestYaml), grouped(text::kMostYamlValues), text::kDeepestYaml, text::kLongestMergeChain,
+      grouped(text::kMostTroubles), grouped(text::kMostStackServices), in_megabytes(text::kMostRepeatedNameBytes),
       grouped(text::kMostFindingsOfFile));
 }
 

@@ -84,6 +84,20 @@ TEST_CASE_FIXTURE(Files, "one of our own files in the wrong place is answered wi
   CHECK(contains(run({"report", "-"}, "[fra]\nmanagers\nworkers\n").err, "[invalid-syntax]"));
 }
 
+TEST_CASE_FIXTURE(Files, "the empty file of a command that failed is called empty") {
+  const std::vector<std::vector<std::string>> commands{{"report"}, {"report", "stack.yml"}, {"lint"}, {"simulate"},
+                                                       {"import"}, {"drift", "c.toml"}};
+  for (const char* content : {"", "\r\n"})
+    for (std::vector<std::string> command : commands) {
+      folder.write("nodes.txt", content);
+      command.emplace_back("nodes.txt");
+      const Outcome outcome = run(command);
+      INFO(command[0], ": ", outcome.out, outcome.err);
+      CHECK(contains(outcome.out + outcome.err, "nodes.txt:1:1: error: the file is empty"));
+      CHECK(outcome.code == (command[0] == "lint" ? 1 : 2));
+    }
+}
+
 TEST_CASE("lint FOLDER names what it does not check") {
   const TemporaryFolder folder;
   const WorkingFolder working(folder.path);

@@ -1,5 +1,6 @@
 // Reading stack files: as Docker does, with exact positions, and without a crash on any input.
 #include <doctest/doctest.h>
+#include <fmt/format.h>
 
 #include "planner/input/stackfile/read_stack.hpp"
 #include "tests/support/fuzz/mutation.hpp"
@@ -219,6 +220,21 @@ TEST_CASE("stack file: nesting of any depth and kind is refused or read, without
   std::string indented;
   for (std::size_t i = 0; i < 1500; ++i) indented += std::string(i, ' ') + "a:\n";
   CHECK(refusal(indented).message.find("nested too deep") != std::string::npos);
+}
+
+TEST_CASE("stack file: a chain of merges is not nesting, and has a limit of its own") {
+  const auto chain = [](int anchors, const std::string& before, const std::string& after) {
+    std::string yaml = "x-1: &a1 { image: box }\n";
+    for (int i = 2; i <= anchors; ++i)
+      yaml += fmt::format("x-{0}: &a{0} {{ {2}*a{1}{3} }}\n", i, i - 1, before, after);
+    return yaml + fmt::format("services: {{ web: {{ <<: *a{} }} }}\n", anchors);
+  };
+  for (const std::string& yaml : {chain(150, "<<: ", ""), chain(150, "<<: [", "]"), chain(400, "<<: ", "")}) {
+    const stackfile::StackFile file = read(yaml);
+    CHECK(file.root.entries.back().value.entries.at(0).value.entries.at(0).value.text == "box");
+  }
+  CHECK(refusal(chain(401, "<<: ", "")).message == "this mapping ends a chain of more than 400 merges");
+  CHECK(refusal(chain(150, "a: ", "")).message.find("nested too deep") != std::string::npos);
 }
 
 TEST_CASE("stack file: aliases that expand to a huge file give one finding, quickly") {
