@@ -12,9 +12,8 @@
 
 namespace planner::docker {
 
-/// How the rule engine-release-faulty reports a fact. A new fault of a release that is already out is a hint, so that
-/// `lint --fail-on warning` keeps passing. A fault of nearly every release is not reported.
-enum class Fault { no, hint, warning };
+/// How the rule engine-release-faulty reports a fact. A fault of nearly every release is not reported.
+enum class Fault { no, warning };
 
 struct EngineFact {
   std::string_view name;       // what is true
@@ -102,7 +101,7 @@ inline constexpr EngineFact kEngineFactRows[] = {
      "docker service update --force for each service whose name is not found",
      "https://github.com/moby/moby/pull/53142",
      "",
-     Fault::hint},
+     Fault::warning},
     {"own-node-unreachable",
      {{{{29, 8, 0}, {29, 9, 0}}}},
      "a task may not reach a port of the routing mesh at the address of its own node, as when it calls another service "
@@ -110,7 +109,7 @@ inline constexpr EngineFact kEngineFactRows[] = {
      "call the service by its name on an overlay network",
      "https://github.com/moby/moby/issues/53713",
      "",
-     Fault::hint},
+     Fault::warning},
     {"own-node-behind-firewall",
      {{{{29, 8, 0}, {29, 10, 0}}}},
      "a host firewall that drops incoming traffic, such as ufw, keeps a task from reaching a port of the routing mesh "

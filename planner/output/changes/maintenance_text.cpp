@@ -34,10 +34,7 @@ Paragraph risk_item(const migration::EngineRisk& risk, bool mixed) {
   const std::string what = mixed || !risk.certain
                                ? fmt::format("with engines {}, {}", docker::write_releases(fact.in), fact.what)
                                : std::string(fact.what);
-  std::string words = sentence(what) + (fact.cure.empty() ? "" : fmt::format(" Fix: {}.", fact.cure));
-  if (fact.fault == docker::Fault::hint && docker::is_over(fact))
-    words += fmt::format(" Docker Engine {} no longer has this fault.", docker::over_since(fact));
-  return item(std::move(words));
+  return item(sentence(what) + (fact.cure.empty() ? "" : fmt::format(" Fix: {}.", fact.cure)));
 }
 
 Section risks_section(std::string title, const std::vector<migration::EngineRisk>& risks,

@@ -99,7 +99,7 @@ TEST_CASE("an encrypted network between engines that do not understand each othe
   CHECK(on(zones("20.10.23", "", ""), stack, rule).at(0).severity == text::Severity::warning);
 }
 
-TEST_CASE("faulty releases: a warning or a hint with the release that fixes it, of specs and dumps") {
+TEST_CASE("faulty releases: a warning with the release that fixes it, of specs and dumps") {
   constexpr std::string_view rule = "engine-release-faulty";
   const std::vector<text::Finding> found = only(judge_spec(zones("28.2", "28.5", "28.5")), rule);
   REQUIRE(found.size() == 1);
@@ -111,7 +111,7 @@ TEST_CASE("faulty releases: a warning or a hint with the release that fixes it, 
   CHECK(only(judge_spec(zones("29.6.2", "29.6.2", "29.6.2")), rule).size() == 2);
   const std::vector<text::Finding> newest = only(judge_spec(zones("29.7.2", "29.7.2", "29.7.2")), rule);
   REQUIRE(newest.size() == 1);
-  CHECK(newest[0].severity == text::Severity::info);
+  CHECK(newest[0].severity == text::Severity::warning);
   CHECK(newest[0].help ==
         "upgrade to 29.8 or later; until then docker service update --force for each service whose name is not found");
   // Mixed releases, from a running Swarm.
@@ -128,11 +128,11 @@ TEST_CASE("faulty releases: a warning or a hint with the release that fixes it, 
         "release, such as 28.5.2 on 1 node");
 }
 
-TEST_CASE("the fault of 29.8 is a hint, and faults of nearly every release are not reported") {
+TEST_CASE("the fault of 29.8 is a warning, and faults of nearly every release are not reported") {
   constexpr std::string_view rule = "engine-release-faulty";
   const std::vector<text::Finding> found = only(judge_spec(zones("29.8.1", "29.8.1", "29.8.1")), rule);
   REQUIRE(found.size() == 1);
-  CHECK(found[0].severity == text::Severity::info);
+  CHECK(found[0].severity == text::Severity::warning);
   CHECK(found[0].help == "upgrade to 29.9 or later; until then call the service by its name on an overlay network");
   for (const char* engine : {"26.1.5", "28.5.2", "29", "29.9.0", "29.10.1"}) {
     CAPTURE(engine);

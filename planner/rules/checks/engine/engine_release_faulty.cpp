@@ -14,7 +14,7 @@ constexpr const docker::EngineFact& kApart = docker::engine_fact("encryption-not
 text::Finding finding_of(const docker::EngineFact& fact, const model::EngineGroup& group) {
   const std::optional<docker::Release> mended = docker::mended_in(fact, group.version);
   const std::string upgrade = mended ? fmt::format("upgrade to {} or later", docker::write_release(*mended)) : "";
-  return {.severity = mended && fact.fault != docker::Fault::hint ? text::Severity::warning : text::Severity::info,
+  return {.severity = mended ? text::Severity::warning : text::Severity::info,
           .message = {fmt::format("engine {} on {}", group.version, text::counted(group.nodes, "node")), fact.what},
           .where = group.where,
           .place = group.first,
