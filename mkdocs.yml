@@ -13,8 +13,6 @@ theme:
   features: [navigation.sections, navigation.top]
 extra:
   homepage: index.html
-  # Released programs print the names of these pages, which only link to their new location.
-  moved_pages: [docs/capacity.md, docs/distance.md, docs/edges.md, docs/quorum.md]
 extra_css: [manual.css]
 
 hooks: [docs/site/check_links.py, docs/site/inline_search.py]

@@ -84,27 +84,6 @@ void print_difference(const PlanArguments& arguments, const PlanDifference& diff
   if ((arguments.diff || arguments.quiet) && !aside.empty()) tell(streams, Message("{}", Lines{aside}));
 }
 
-void tell_of_undoing(const std::string& directory, Streams& streams) {
-  tell(streams, "{}: an earlier run was interrupted; its changes were undone first\n", directory);
-}
-
-/// What an interrupted run left behind is in no manifest yet, and looks like the user's until it is undone.
-std::vector<std::string> files_to_leave_out(const PlanArguments& arguments, const planner::pipeline::Planned& planned,
-                                            Streams& streams) {
-  std::vector<std::string> names = names_taken_by_user(arguments.directory, planned.artifacts, arguments.force);
-  if (names.empty() || arguments.check || !undo_interrupted_run(arguments.directory)) return names;
-  tell_of_undoing(arguments.directory, streams);
-  return names_taken_by_user(arguments.directory, planned.artifacts, arguments.force);
-}
-
-Message left_out_words(const std::vector<std::string>& left_out, const std::string& directory) {
-  Message words;
-  for (const std::string& name : left_out)
-    if (name != ".gitattributes")
-      words += Message("kept {}/{}: it is your own file; move it away if you want the plan's\n", directory, name);
-  return words;
-}
-
 /// The notes stand before the last line of the report, so that the result and the files stay on the screen.
 void print_outcome(const PlanArguments& arguments, const planner::pipeline::Planned& planned, const Written& written,
                    const PlanDifference& difference, const Message& notes, Streams& streams) {
@@ -224,7 +203,7 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
   locate_env_files(arguments.spec, inputs);
   const int columns = streams.columns_out.value_or(planner::text::kPageWidth);
   const std::string details = (fs::path(arguments.directory) / "report.txt").string();
-  planner::pipeline::Planned planned = planner::pipeline::plan(text, file, inputs, {columns, details});
+  const planner::pipeline::Planned planned = planner::pipeline::plan(text, file, inputs, {columns, details});
   read[file] = text;
   if (const auto stops = planner::pipeline::stops_among(planned.findings); planned.valid && !stops.empty())
     return report_stops(stops, read, streams);
@@ -240,9 +219,6 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
     if (planned.valid || arguments.fail_on == FailOn::never) return by_findings();
   }
   if (!planned.valid) return report_invalid(planned.findings, read, streams);
-  const std::vector<std::string> left_out = files_to_leave_out(arguments, planned, streams);
-  if (!left_out.empty()) planned = planner::pipeline::plan(text, file, inputs, {columns, details}, left_out);
-  if (arguments.check) tell(streams, left_out_words(left_out, arguments.directory));
   const PlanDifference difference = difference_of(arguments, planned, columns);
   if (arguments.check) return check(arguments, planned, difference, streams) ? by_findings() : ExitCode::check_failed;
   if (arguments.diff)  // first, for it shows the edit for which a file is refused
@@ -250,10 +226,9 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
           Look::diff);
   Written written = write_artifacts(arguments.directory, planned.artifacts, arguments.force,
                                     spec_from(inputs.spec_from_plan, arguments.spec));
-  for (const std::string& name : left_out) std::erase(written.kept, name);
-  if (written.recovered) tell_of_undoing(arguments.directory, streams);
-  Message notes = left_out_words(left_out, arguments.directory);
-  notes += dropped_words(written, arguments.directory);
+  if (written.recovered)
+    tell(streams, "{}: an earlier run was interrupted; its changes were undone first\n", arguments.directory);
+  Message notes = dropped_words(written, arguments.directory);
   notes += unknown_words(planned, difference);
   for (const planner::text::Finding& finding : planned.findings)
     if (finding.rule == "only-port-dropped")

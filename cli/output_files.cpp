@@ -47,19 +47,6 @@ bool is_from_plan(const std::string& name, const std::string& content, const std
   return planner::text::sha1_of(content) == hash && planner::pipeline::has_plan_head(name, content);
 }
 
-/// Whether the file in the artifact's place is the artifact, or an earlier one, edited or not. Beside the plan of an
-/// early release, the user may have saved the output of `machines`, which only `force` replaces.
-bool began_as_artifact(const fs::path& directory, const planner::model::Artifact& artifact, bool force) {
-  const std::optional<std::string> content = text_of_plan_file(directory / artifact.path);
-  if (!content) return false;
-  if (*content == artifact.content || is_record(artifact.path, *content)) return true;
-  const Manifest manifest = manifest_in(directory);
-  const bool is_beside_plan = look_at(directory / "NEXT.md").has_value();
-  return planner::pipeline::has_plan_head(artifact.path, *content) &&
-         (force || artifact.executable || manifest.files.contains(artifact.path) ||
-          (manifest.files.empty() && is_beside_plan));
-}
-
 /// `--force` replaces files, but never folders.
 void refuse_folders(const fs::path& directory, std::span<const planner::model::Artifact> artifacts) {
   const auto check = [&](const fs::path& path) {
@@ -197,20 +184,6 @@ Message other_release_words(const std::string& directory) {
                  directory,
                  manifest.release.empty() ? "an earlier release" : "another release, " + manifest.release + ",");
 }
-
-std::vector<std::string> names_taken_by_user(const std::string& directory,
-                                             std::span<const planner::model::Artifact> artifacts, bool force) {
-  std::vector<std::string> names;
-  for (const planner::model::Artifact& artifact : artifacts) {
-    if (!planner::pipeline::is_later_plan_file(artifact.path)) continue;
-    const std::optional<struct stat> info = look_at(fs::path(directory) / artifact.path);
-    if (!info) continue;
-    if (S_ISDIR(info->st_mode) || !began_as_artifact(directory, artifact, force)) names.push_back(artifact.path);
-  }
-  return names;
-}
-
-bool undo_interrupted_run(const std::string& directory) { return Transaction(directory).recovered(); }
 
 Written compare_artifacts(const std::string& directory, std::span<const planner::model::Artifact> artifacts) {
   Written differences = compare(directory, artifacts, manifest_in(directory));

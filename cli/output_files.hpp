@@ -29,14 +29,6 @@ struct Written {
   bool recovered = false;              // an earlier run was interrupted, and its changes were undone first
 };
 
-/// The artifacts that a plan must leave out: later releases added them, and the folder has something else of that name,
-/// which swarmplan did not write. Writes nothing.
-std::vector<std::string> names_taken_by_user(const std::string& directory,
-                                             std::span<const planner::model::Artifact> artifacts, bool force = false);
-
-/// Undoes the changes of a run that was interrupted. Returns whether there was one.
-bool undo_interrupted_run(const std::string& directory);
-
 /// Returns what `write_artifacts` would do, apart from line ends and permissions that harm nothing in a clone. Writes
 /// nothing and refuses nothing.
 Written compare_artifacts(const std::string& directory, std::span<const planner::model::Artifact> artifacts);

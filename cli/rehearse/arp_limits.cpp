@@ -23,7 +23,6 @@ std::optional<ArpLimits> current_arp_limits(const ArpFiles& files) {
   return limits;
 }
 
-/// Releases up to 0.5.0 record zeros for limits that they cannot read. With those, the machine reaches no other host.
 std::optional<ArpLimits> recorded_arp_limits(const ArpFiles& files) {
   ArpLimits limits{};
   std::ifstream record(files.record);

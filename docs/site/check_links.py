@@ -40,7 +40,7 @@ def is_broken(link: str, source: pathlib.Path, site: pathlib.Path, pages: dict[p
 
 
 def on_nav(nav: Any, files: Any, config: Any) -> None:
-    listed = {page.file.src_uri for page in nav.pages} | set(config["extra"]["moved_pages"])
+    listed = {page.file.src_uri for page in nav.pages}
     for file in files.documentation_pages():
         if file.src_uri not in listed:
             log.warning("%s is not in the navigation. Add it to mkdocs.yml.", file.src_uri)

@@ -10,8 +10,8 @@ endfunction()
 
 # The program must print what it printed before, and accept what earlier releases wrote.
 add_script_test(golden COMMAND comparisons/golden/compare ${SWARMPLAN})
-add_script_test(compatibility COMMAND comparisons/compatibility/check.py ${SWARMPLAN})
-add_script_test(released_examples PROGRAM git COMMAND comparisons/compatibility/released_examples.py ${SWARMPLAN})
+add_script_test(stored_files COMMAND comparisons/compatibility/stored_files.py ${SWARMPLAN})
+add_script_test(last_manual PROGRAM git COMMAND comparisons/compatibility/last_manual.py ${SWARMPLAN})
 
 # Advice is followed, and then the program is asked again.
 add_script_test(follow_advice COMMAND comparisons/advice/follow_advice.py ${SWARMPLAN})
@@ -98,6 +98,7 @@ add_script_test(page_under_node COMMAND comparisons/page/page_under_node.py ${SW
 add_script_test(ingress_agrees COMMAND comparisons/page/ingress_agrees.py ${SWARMPLAN})
 add_script_test(state_words COMMAND comparisons/page/state_words.py ${SWARMPLAN})
 add_script_test(page_in_browser PART tools COMMAND comparisons/page/page_in_browser.py ${SWARMPLAN})
+add_script_test(page_in_use PART tools COMMAND comparisons/page/page_in_use.py ${SWARMPLAN})
 add_script_test(manual_in_browser PART tools COMMAND comparisons/page/manual_in_browser.py)
 add_script_test(dns_provider_files COMMAND comparisons/dns/provider_files_test.py ${SWARMPLAN} ${HERE}/dns/providers.toml)
 foreach(tool octodns cfn-lint)

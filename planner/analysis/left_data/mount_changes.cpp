@@ -73,15 +73,14 @@ class MountComparer {
     const std::string source = identity_.words_of(earlier.source, stacks_.before);
     const std::optional<std::string> new_folder = path_inside(*mount, now.data_folder);
     const auto folder = [&](const StoredMount& each, const std::optional<std::string>& inside) {
-      const bool has_subpath = earlier.shows_subpath && !each.source.subpath.empty();
-      const std::string subpath = has_subpath ? "/" + each.source.subpath : "";
+      const std::string subpath = each.source.subpath.empty() ? "" : "/" + each.source.subpath;
       return old_folder && new_folder ? each.source.location + subpath + *inside : subpath;
     };
     const bool moves = folder(earlier, old_folder) != folder(*mount, new_folder);
     if (!moves && old_folder && before.postgres_major > 0 && now.postgres_major > 0 &&
         before.postgres_major != now.postgres_major) {
       add_other_major(name, before.postgres_major, now.postgres_major);
-    } else if (moves && earlier.shows_subpath && earlier.source.subpath != mount->source.subpath) {
+    } else if (moves && earlier.source.subpath != mount->source.subpath) {
       add_other_subpath(name, earlier, *mount, source);
     } else if (old_folder && new_folder) {
       if (moves)

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "planner/base/catalogue/volume_storage.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/input/stackfile/data_folder.hpp"
 
@@ -49,16 +48,12 @@ StoredData stored_data_of(const model::Service& service, const stackfile::DataPl
     const bool read_only = *std::exchange(mount.read_only, {});
     DataReach reach = places.of(service, mount).reach;
     stackfile::MountSource source = places.identity_of(mount);
-    const bool has_data = reach != DataReach::none;
-    // A report of 0.8.0 counts such a volume as data, and it must not seem to be removed.
-    const bool is_under_run = !source.volume.empty() && catalogue::is_for_runtime_files(*mount.target);
-    if (mount.source->empty() || (!has_data && !is_under_run)) continue;
-    reach = read_only || !has_data ? DataReach::none : stackfile::stated_reach(service).value_or(reach);
+    if (mount.source->empty() || reach == DataReach::none) continue;
+    reach = read_only ? DataReach::none : stackfile::stated_reach(service).value_or(reach);
     source.volume = with_service_name(source.volume, service.declared_name());
     if (!source.location.empty()) source.location = comparable_path(source.location);
     source.subpath = comparable_path("/" + source.subpath).substr(1);
-    const bool is_volume = !source.volume.empty();
-    data.mounts.push_back({comparable_path(*mount.target), std::string(reach_word(reach)), source, is_volume});
+    data.mounts.push_back({comparable_path(*mount.target), std::string(reach_word(reach)), source});
   }
   if (data.mounts.empty() && !data.disposable) return data;
   if (const std::string folder = stackfile::data_folder_of(service).path; !folder.empty())

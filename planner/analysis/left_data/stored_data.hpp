@@ -17,8 +17,6 @@ struct StoredMount {
   std::string reach;
   /// The source has the volume name, the path or NFS export, and the driver.
   stackfile::MountSource source;
-  /// Up to release 0.6.0, a report does not show MountSource::subpath.
-  bool shows_subpath = false;
 
   /// Returns true if the mount has data that not all nodes reach.
   bool is_local() const { return reach != "none" && reach != "all"; }

@@ -157,9 +157,7 @@ class Notes {
           "firewall.sh or wireguard.sh, add the new machines to a copy of the old spec, and run these scripts from its "
           "plan. After the last step, run those of the new plan.");
     if (has(Action::promote))
-      notes.emplace_back(
-          "All nodes must reach the TCP port 2377 of a worker before it is promoted. The firewall.sh of swarmplan "
-          "0.3.0 and earlier closes it: if you use that, plan again and run the new one.");
+      notes.emplace_back("All nodes must reach the TCP port 2377 of a worker before it is promoted.");
     if (!known && (has(Action::drain) || has(Action::demote) || has(Action::promote)))
       notes.emplace_back(
           "Neither layout lists services, so these steps do not consider them. --apply checks those that run.");

@@ -79,19 +79,12 @@ std::vector<text::Finding> errors_of_plan(std::string_view text, std::string_vie
 
 constexpr std::string_view kGitAttributes = ".gitattributes";
 
-bool is_left_out(const report::Report& report, std::string_view file) {
-  return std::ranges::count(report.left_out, file) > 0;
-}
-
 void add_stack_files(const report::Report& report, const model::InputFiles& inputs,
                      std::vector<model::Artifact>& artifacts) {
   const deployment::DeployRecord record = record_deploy(report, inputs.read, artifacts);
-  if (!is_left_out(report, scripts::kDeployScript))
-    artifacts.push_back(
-        {std::string(scripts::kDeployScript), scripts::emit_deploy_script(report, inputs.env_files), true});
-  if (!is_left_out(report, deployment::kRecordFile))
-    artifacts.push_back(
-        {std::string(deployment::kRecordFile), scripts::emit_record_json(report.facts.cluster, record)});
+  artifacts.push_back(
+      {std::string(scripts::kDeployScript), scripts::emit_deploy_script(report, inputs.env_files), true});
+  artifacts.push_back({std::string(deployment::kRecordFile), scripts::emit_record_json(report.facts.cluster, record)});
 }
 
 /// The folder may have the user's own files too, so each file is named.
@@ -110,7 +103,7 @@ void add_artifacts(const report::Report& report, const model::InputFiles& inputs
   const model::Cluster& cluster = report.facts.cluster;
   std::vector<model::Artifact>& artifacts = planned.artifacts;
   for (const emit::Emitter& emitter : emit::all_emitters()) {
-    if (emitter.file.empty() || is_left_out(report, emitter.file) || !fits(emitter, cluster.control)) continue;
+    if (emitter.file.empty() || !fits(emitter, cluster.control)) continue;
     if (emitter.missing != nullptr && !emitter.missing(cluster).empty()) continue;
     if (emitter.name == "stack-yaml")
       add_stack_files(report, inputs, artifacts);
@@ -120,7 +113,7 @@ void add_artifacts(const report::Report& report, const model::InputFiles& inputs
       artifacts.push_back({std::string(emitter.file), emitter.emit(report), emitter.executable});
     artifacts.back().content.shrink_to_fit();  // The memory limit also counts unused capacity.
   }
-  if (!is_left_out(report, kGitAttributes)) artifacts.push_back(git_attributes(artifacts));
+  artifacts.push_back(git_attributes(artifacts));
 }
 
 /// Narrows the report to the stack that `stack` is to print. Returns why there is none, or an empty string.
@@ -154,8 +147,7 @@ void name_from_outside(const std::string& folder, report::Report& report) {
 
 }  // namespace
 
-Planned plan(std::string_view text, std::string_view file, const model::InputFiles& inputs, const SummaryLook& look,
-             const std::vector<std::string>& left_out) {
+Planned plan(std::string_view text, std::string_view file, const model::InputFiles& inputs, const SummaryLook& look) {
   if (std::optional<text::Finding> refused = intake::refuse_kind(text, file, intake::Wanted::spec, "plan"))
     return {false, {}, {std::move(*refused)}, {}};
   // The files of a plan name the spec and its compose files as they are called in the spec's folder.
@@ -172,7 +164,6 @@ Planned plan(std::string_view text, std::string_view file, const model::InputFil
   Planned planned{true, {}, {}, {}, relabel_words(report.facts), migration::chooses_roles(report.facts.cluster)};
   report.columns = text::kPageWidth;
   report.facts.typed = {};  // the files do not depend on the command line
-  report.left_out = left_out;
   add_artifacts(report, beside_spec, planned);
   name_from_outside(folder, report);
   report.columns = look.columns;
@@ -204,17 +195,6 @@ bool is_plan_file(std::string_view name) {
   if (name == deployment::kRecordFile || name == kGitAttributes) return true;
   return !name.empty() &&
          std::ranges::find(emit::all_emitters(), name, &emit::Emitter::file) != emit::all_emitters().end();
-}
-
-bool is_later_plan_file(std::string_view name) {
-  // The files of 0.3.0. This list never grows.
-  constexpr auto kEarlierFiles = std::to_array<std::string_view>(
-      {"report.txt",   "report.json", "report.html",  "stack.yml",    "compose.yml",   "edge.yml",
-       "services.sh",  "labels.sh",   "bootstrap.sh", "wireguard.sh", "firewall.sh",   "haproxy.sh",
-       "dns.json",     "dns.csv",     "gdnsd.conf",   "gdnsd.zone",   "powerdns.zone", "route53.json",
-       "octodns.yaml", "bunny.json",  "diagram.svg",  "diagram.mmd",  "RUNBOOK.md",    "NEXT.md"});
-  return is_plan_file(name) && !deployment::is_file_of_listed_stack(name) &&
-         std::ranges::count(kEarlierFiles, name) == 0;
 }
 
 Printed print(std::string_view text, std::string_view file, std::string_view name, const model::InputFiles& inputs,

@@ -27,9 +27,8 @@ struct SummaryLook {
   std::string details_file = {};   // how it names report.txt; empty: it names --details
 };
 
-/// `left_out`: files in whose place the folder has the user's own.
 Planned plan(std::string_view text, std::string_view file, const model::InputFiles& inputs = {},
-             const SummaryLook& look = {}, const std::vector<std::string>& left_out = {});
+             const SummaryLook& look = {});
 
 struct ChosenStack {
   const model::StackSource* source = nullptr;
@@ -41,10 +40,6 @@ ChosenStack choose_stack(const model::Cluster& cluster);
 
 /// Whether plans have a file of this name.
 bool is_plan_file(std::string_view name);
-
-/// Whether plans have had this file only since a release after 0.3.0. A call of `plan` may be older than the file, and
-/// so must not fail if its folder has the user's own file of this name.
-bool is_later_plan_file(std::string_view name);
 
 /// People give the names of a plan's files to their own files too. Whether the content is as swarmplan prints a file of
 /// this name; false for all other names.

@@ -36,27 +36,8 @@ void add_hardware(const std::string& variables, SettingsByName& machines) {
 /// The keys are the names of the stacks.
 using SavedStacks = std::map<std::string, SavedStack>;
 
-/// Without a record, the report names the stacks.
-SavedStacks stacks_in_report(const PlanFiles& plan) {
-  using Json = nlohmann::json;
-  const auto keeps = [](int depth, Json::parse_event_t event, const Json& parsed) {
-    return depth != 1 || event != Json::parse_event_t::key || parsed == "cluster" || parsed == "stacks";
-  };
-  const Json report = plan.contains("report.json") ? Json::parse(plan.at("report.json"), keeps, false) : Json();
-  const auto name_of = [](const Json& object) {
-    return object.contains("name") && object.at("name").is_string() ? object.at("name").get<std::string>() : "";
-  };
-  SavedStacks stacks;
-  if (report.contains("stacks"))
-    for (const Json& stack : report.at("stacks"))
-      stacks[name_of(stack)].file = fmt::format("stacks/{}.yml", name_of(stack));
-  if (plan.contains("stack.yml") && report.contains("cluster"))
-    stacks[name_of(report.at("cluster"))].file = "stack.yml";
-  return stacks;
-}
-
-SavedStacks stacks_of(const PlanFiles& plan, const std::optional<SavedRecord>& record) {
-  if (!record) return stacks_in_report(plan);
+SavedStacks stacks_of(const std::optional<SavedRecord>& record) {
+  if (!record) return {};
   SavedStacks stacks;
   for (const SavedStack& stack : record->stacks) stacks.emplace(stack.name, stack);
   return stacks;
@@ -122,7 +103,7 @@ ComparedContents contents_of(const PlanFiles& before, const PlanFiles& after) {
     add_hardware(before.at(hardware), contents.before.machines);
     add_hardware(after.at(hardware), contents.after.machines);
   }
-  add_services(stacks_of(before, earlier), stacks_of(after, now), before, after, contents);
+  add_services(stacks_of(earlier), stacks_of(now), before, after, contents);
   if (earlier && now) {
     for (const std::string& path : earlier->env_files) contents.before.services["env file " + path];
     for (const std::string& path : now->env_files) contents.after.services["env file " + path];

@@ -1,5 +1,4 @@
-// Finds the machines and services that two plans have in a form that can be compared. Up to release 0.7.0, a plan has
-// no record, and only its stack files and its list of machines are read.
+// Finds the machines and services that two plans have in a form that can be compared.
 #pragma once
 
 #include <string>

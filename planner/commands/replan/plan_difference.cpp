@@ -11,7 +11,6 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/replan/changed_rows.hpp"
 #include "planner/commands/replan/new_findings.hpp"
-#include "planner/input/stackfile/data_folder.hpp"
 #include "planner/output/comparison/report_changes.hpp"
 
 namespace planner::replan {
@@ -23,20 +22,14 @@ using comparison::ReportChange;
 constexpr int kLinesOfScreen = 19;  // Notes, the result and the written files follow.
 constexpr std::size_t kNamesInRow = 3, kWidestName = 28;
 
-/// Returns nullopt if a report is missing or too old.
+/// Returns nullopt if a report is missing or cannot be compared.
 std::optional<std::vector<ReportChange>> changes_of_reports(const PlanFiles& before, const PlanFiles& after,
-                                                            const SettingsByName& earlier_services,
                                                             const SettingsByName& machines) {
   if (!before.contains("report.json")) return std::nullopt;
   auto earlier = comparison::read_report(before.at("report.json")).summary;
   auto now = comparison::read_report(after.at("report.json")).summary;
   if (!earlier || !now) return std::nullopt;
   earlier->names_stack = now->names_stack = true;
-  // Up to release 0.6.0, only the stack file shows the version.
-  for (auto& [name, data] : earlier->stored_data)
-    if (const auto service = earlier_services.find("service " + name);
-        data.postgres_major == 0 && service != earlier_services.end() && service->second.contains("image"))
-      data.postgres_major = stackfile::postgres_major_of({.image = service->second.at("image")});
   // A placeholder that the user has replaced never had any data.
   for (auto& [name, data] : earlier->stored_data)
     std::erase_if(data.nodes, [&](const std::string& node) {
@@ -82,7 +75,9 @@ std::vector<std::string> with_one_noun(std::vector<std::string> names) {
 }
 
 std::string verdict_words(const std::optional<std::vector<ReportChange>>& changes) {
-  if (!changes) return "Data and losses were not compared, because the last plan has no report that can be read.";
+  if (!changes)
+    return "Data and losses were not compared, because the last plan's report is missing, damaged or from another "
+           "release.";
   bool better = false;
   for (const ReportChange& change : *changes) {
     if (change.worse && change.aspect != Aspect::data_left) return "";
@@ -198,7 +193,7 @@ PlanDifference plan_difference(const PlanFiles& before, const PlanFiles& after, 
   const ComparedContents contents = contents_of(before, after);
   const auto& [old_machines, old_services] = contents.before;
   const auto& [machines, services] = contents.after;
-  const std::optional<std::vector<ReportChange>> changes = changes_of_reports(before, after, old_services, machines);
+  const std::optional<std::vector<ReportChange>> changes = changes_of_reports(before, after, machines);
 
   Screen screen(look);
   if (!look.chooses_roles) screen.add_advice(drain_words(old_machines, machines));

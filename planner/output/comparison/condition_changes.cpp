@@ -4,7 +4,6 @@
 
 #include "planner/base/text/wording.hpp"
 #include "planner/output/comparison/aspects.hpp"
-#include "planner/output/comparison/earlier_wordings.hpp"
 
 namespace planner::comparison {
 namespace {
@@ -16,55 +15,40 @@ class KnownConditions {
   KnownConditions(const ReportPair& reports, const std::vector<ConditionSummary>& conditions) : reports_(reports) {
     for (const ConditionSummary& condition : conditions) {
       texts_.insert(condition.text);
-      if (condition.kind.empty() || condition.any_subject) without_subject_.insert(condition.text);
-      for (const Demand& demand : demands_of(condition, true)) of_parts_.insert(demand);
-      auto& amounts = condition.any_subject ? on_any_subject_ : on_subjects_;
-      for (const Demand& demand : demands_of(condition, condition.any_subject))
-        amounts[demand] = std::max(amounts[demand], condition.amount);
+      for (const Demand& demand : demands_of(condition))
+        amounts_[demand] = std::max(amounts_[demand], condition.amount);
     }
   }
 
   /// Returns true if the indexed conditions demand everything that `condition`, from the present report, demands.
   bool imply(const ConditionSummary& condition) const {
-    const auto has_all = [&](const Amounts& amounts, bool of_part) {
-      return std::ranges::all_of(demands_of(condition, of_part), [&](const Demand& demand) {
-        const auto found = amounts.find(demand);
-        return found != amounts.end() && found->second >= condition.amount;
-      });
-    };
-    return has_all(on_subjects_, false) || has_all(on_any_subject_, true) || without_subject_.contains(condition.text);
+    return std::ranges::all_of(demands_of(condition), [&](const Demand& demand) {
+      const auto found = amounts_.find(demand);
+      return found != amounts_.end() && found->second >= condition.amount;
+    });
   }
 
   /// Returns true if the indexed conditions make the same kind of demand on at least one subject of `condition`.
   bool overlap(const ConditionSummary& condition) const {
-    return std::ranges::any_of(demands_of(condition, condition.any_subject), [&](const Demand& demand) {
-      return condition.any_subject ? of_parts_.contains(demand) : on_subjects_.contains(demand);
-    });
+    return std::ranges::any_of(demands_of(condition), [&](const Demand& demand) { return amounts_.contains(demand); });
   }
 
   bool has_text(const std::string& text) const { return texts_.contains(text); }
 
  private:
-  using Demand = std::pair<std::string, std::string>;  // A demand is a kind of condition and one subject or part.
-  using Amounts = std::map<Demand, double>;
+  using Demand = std::pair<std::string, std::string>;  // A demand is a kind of condition and one subject.
 
-  /// With `of_part`, the part of the condition takes the place of its subjects.
-  std::vector<Demand> demands_of(const ConditionSummary& condition, bool of_part) const {
-    std::vector<std::string> kinds = condition.other_kinds,
-                             subjects = of_part ? std::vector{condition.part} : condition.subject;
-    kinds.push_back(condition.kind);
-    if (subjects.empty()) subjects.emplace_back();
+  std::vector<Demand> demands_of(const ConditionSummary& condition) const {
+    if (condition.subject.empty()) return {Demand(condition.kind, "")};
     std::vector<Demand> demands;
-    for (const std::string& kind : kinds)
-      for (const std::string& subject : subjects) demands.emplace_back(kind, reports_.earlier_name(subject));
+    for (const std::string& subject : condition.subject)
+      demands.emplace_back(condition.kind, reports_.earlier_name(subject));
     return demands;
   }
 
   const ReportPair& reports_;
-  Amounts on_subjects_, on_any_subject_;
-  std::set<Demand> of_parts_;
+  std::map<Demand, double> amounts_;
   std::set<std::string_view> texts_;
-  std::set<std::string_view> without_subject_;  // Of these old conditions, equal texts show equal subjects.
 };
 
 bool managers_survive_more(const ReportPair& reports) {
@@ -85,7 +69,7 @@ bool comes_with_repair(const ReportPair& reports, const ConditionSummary& condit
 /// demand by another part.
 std::vector<ConditionSummary> conditions_of_better_parts(const ReportPair& reports) {
   std::vector<ConditionSummary> found;
-  for (const ConditionSummary& condition : *reports.after.conditions)
+  for (const ConditionSummary& condition : reports.after.conditions)
     if (comes_with_repair(reports, condition)) found.push_back(condition);
   return found;
 }
@@ -93,29 +77,28 @@ std::vector<ConditionSummary> conditions_of_better_parts(const ReportPair& repor
 }  // namespace
 
 std::vector<ReportChange> condition_changes(const ReportPair& reports) {
-  if (!reports.before.conditions || !reports.after.conditions) return {};
   std::vector<ConditionSummary> accepted = conditions_of_better_parts(reports);
-  std::ranges::copy(*reports.before.conditions, std::back_inserter(accepted));
+  std::ranges::copy(reports.before.conditions, std::back_inserter(accepted));
 
-  const KnownConditions earlier(reports, *reports.before.conditions);
-  const KnownConditions present(reports, *reports.after.conditions);
+  const KnownConditions earlier(reports, reports.before.conditions);
+  const KnownConditions present(reports, reports.after.conditions);
   const KnownConditions harmless(reports, accepted);
 
   std::vector<ReportChange> changes;
-  for (const ConditionSummary& condition : *reports.after.conditions) {
+  for (const ConditionSummary& condition : reports.after.conditions) {
     if (earlier.imply(condition)) continue;
     // The text of a storage condition names the volumes, but its subject names their servers.
     const bool hides_subject = condition.kind == model::kStorageCondition;
     changes.push_back({.aspect = Aspect::condition,
                        .part = condition.part,
                        .after = condition.text,
-                       .worse = !harmless.imply(condition) && was_looked_for(reports.before, condition.kind),
+                       .worse = !harmless.imply(condition),
                        .why = hides_subject ? "it uses " + text::enumerate(condition.subject) : ""});
   }
   std::set<std::string> stopped;  // The report omits the conditions of stopped parts, but they still matter.
   for (const PartSummary& part : reports.after.parts)
-    if (part.runs == false) stopped.insert(part.id);
-  for (const ConditionSummary& condition : *reports.before.conditions)
+    if (!part.runs) stopped.insert(part.id);
+  for (const ConditionSummary& condition : reports.before.conditions)
     if (!present.overlap(condition) && !present.has_text(condition.text) && !stopped.contains(condition.part))
       changes.push_back({.aspect = Aspect::condition, .part = condition.part, .before = condition.text});
   return changes;

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "planner/base/text/ascii.hpp"
 #include "planner/output/comparison/aspects.hpp"
 
 namespace planner::comparison {
@@ -45,31 +44,6 @@ void add_other_file_name(const ReportSummary& before, const ReportSummary& after
       return changes.push_back(change_of_data(name, {before.name, after.name, true, why}));
 }
 
-bool is_pinned_to(const StoredData& data, const std::string& node) {
-  return data.nodes.contains(node) || std::ranges::any_of(data.constraints, [&](std::string constraint) {
-           std::erase(constraint, ' ');
-           return text::same_word(constraint, "node.hostname==" + node);
-         });
-}
-
-/// Up to 0.5.0, a report shows the node of a pinned service only as the one whose loss stops it.
-std::vector<ReportChange> changes_of_fatal_nodes(const ReportPair& reports) {
-  std::vector<ReportChange> changes;
-  for (const PartSummary& part : reports.after.parts) {
-    const PartSummary* earlier = reports.earlier_part(part);
-    const auto data = reports.after.stored_data.find(part.id);
-    if (part.kind != "service" || earlier == nullptr || data == reports.after.stored_data.end()) continue;
-    if (reports.before.complete && earlier->data_lost.empty()) continue;
-    if (earlier->only_fatal_node.empty() || !is_pinned_to(data->second, part.only_fatal_node)) continue;
-    StoredData before = data->second, after = data->second;
-    before.nodes = {earlier->only_fatal_node};
-    after.nodes = {part.only_fatal_node};
-    if (const auto change = left_data::node_change(part.id, before, after))
-      changes.push_back(change_of_data(part.id, *change));
-  }
-  return changes;
-}
-
 }  // namespace
 
 std::vector<ReportChange> mount_changes(const ReportPair& reports) {
@@ -95,7 +69,6 @@ std::vector<ReportChange> mount_changes(const ReportPair& reports) {
 }
 
 std::vector<ReportChange> node_changes(const ReportPair& reports) {
-  if (!reports.before.shows_data) return changes_of_fatal_nodes(reports);
   std::set<std::string_view> tools;
   for (const PartSummary& part : reports.after.parts)
     if (!part.required) tools.insert(part.id);

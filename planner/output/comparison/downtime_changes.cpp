@@ -18,13 +18,9 @@ constexpr double kWorseShare = 0.01;   // Downtime must change by more than this
 constexpr double kWorseMinutes = 1;    // Downtime must also change by more than this many minutes a year.
 constexpr double kUsualWaits = 65;     // These seconds cover Docker's restart delay and a health check each minute.
 
-double demanded_heartbeat(const ReportSummary& before, const ReportSummary& after) {
-  if (!before.conditions) return after.heartbeat_s;
-  for (const ConditionSummary& condition : *before.conditions) {
+double demanded_heartbeat(const ReportSummary& before) {
+  for (const ConditionSummary& condition : before.conditions)
     if (condition.kind == model::kHeartbeatCondition) return condition.amount;
-    if (condition.kind.empty() && condition.part.empty() && condition.text.find(" heartbeat ") != std::string::npos)
-      return after.heartbeat_s;
-  }
   return before.heartbeat_s;
 }
 
@@ -37,7 +33,7 @@ std::optional<double> own_waits_of(const PartSummary& part) {
 class Repairs {
  public:
   explicit Repairs(const ReportPair& reports)
-      : reports_(reports), too_slow_(reports.after.heartbeat_s > demanded_heartbeat(reports.before, reports.after)) {}
+      : reports_(reports), too_slow_(reports.after.heartbeat_s > demanded_heartbeat(reports.before)) {}
 
   /// Returns true if the part may take longer because of a fix, and not because of a setting that nothing demanded.
   bool explain(const PartSummary& part) const {
@@ -110,7 +106,6 @@ double unexplained_growth(const ReportPair& reports, const Repairs& repairs, con
 
 std::vector<std::string> raised_rates(const DowntimeSummary& before, const DowntimeSummary& after) {
   std::vector<std::string> raised;
-  if (before.rates.empty()) return raised;
   for (const auto& [of, p] : after.rates)
     if (const auto earlier = before.rates.find(of); earlier == before.rates.end() || p > earlier->second)
       raised.push_back(of);
@@ -134,7 +129,7 @@ std::string why_downtime_grows(const ReportPair& reports, const DowntimeSummary&
 
 std::optional<ReportChange> availability_change(const ReportPair& reports, const Repairs& repairs) {
   const std::optional<DowntimeSummary>&before = reports.before.downtime, &after = reports.after.downtime;
-  if (!reports.before.complete || (!before && !after)) return std::nullopt;
+  if (!before && !after) return std::nullopt;
   ReportChange change{.aspect = Aspect::availability};
   if (before) change.before = before->minutes_per_year;
   if (after) change.after = after->minutes_per_year;

@@ -75,7 +75,7 @@ class ReportComparer {
   static int gravity_of(DataLost lost) { return gravity_of(lost == DataLost::all ? State::stops : State::unknown); }
 
   void add_runs(const PartSummary& part, ChangedValue before) {
-    const bool stopped = part.runs == false;
+    const bool stopped = !part.runs;
     changes_.push_back({.aspect = Aspect::runs,
                         .part = part.id,
                         .kind = part.kind,
@@ -86,11 +86,10 @@ class ReportComparer {
                         .why = part.why_not});
   }
 
-  void add_state(const PartSummary& part, const std::string& level, ChangedValue before, bool worse,
-                 bool exact = true) {
-    const State state = part.states.at(level).worst;
+  void add_state(const PartSummary& part, const std::string& level, ChangedValue before, bool worse) {
+    const State state = part.states.at(level);
     changes_.push_back({Aspect::state, part.id, part.kind, level, std::move(before), named(state),
-                        worse && part.required, exact, gravity_of(state), worse ? reason_of(part, level) : ""});
+                        worse && part.required, gravity_of(state), worse ? reason_of(part, level) : ""});
   }
 
   /// Adds a change for each level whose loss the part is not guaranteed to survive. Returns true if there is one.
@@ -99,14 +98,14 @@ class ReportComparer {
     const PartSummary* replaced = reports_.replaced_by(part);
     for (const std::string& level : after_.levels) {
       const bool was_weak = replaced != nullptr && replaced->states.contains(level) &&
-                            replaced->states.at(level).worst >= std::min(State::may_stop, part.states.at(level).worst);
-      if (part.states.at(level).worst > State::recovers) add_state(part, level, {}, !was_weak);
+                            replaced->states.at(level) >= std::min(State::may_stop, part.states.at(level));
+      if (part.states.at(level) > State::recovers) add_state(part, level, {}, !was_weak);
     }
     return changes_.size() > known;
   }
 
   void add_new_part(const PartSummary& part) {
-    if (part.runs == false) return add_runs(part, {});
+    if (!part.runs) return add_runs(part, {});
     if (part.required && add_weak_levels(part)) return;
     if (part.kind != "entry") changes_.push_back({Aspect::part, part.id, part.kind, "", {}, role_of(part)});
     for (const auto& [level, lost] : part.data_lost)
@@ -114,8 +113,8 @@ class ReportComparer {
   }
 
   void add_removed_part(PartSummary part) {
-    if (!part.runs.has_value() || part.kind == "entry") return;
-    if (*part.runs && after_.without_replicas.contains(part.id)) {
+    if (part.kind == "entry") return;
+    if (part.runs && after_.without_replicas.contains(part.id)) {
       part.runs = false;
       part.why_not = "it has 0 replicas";
       return add_runs(part, named(State::works));
@@ -152,11 +151,8 @@ class ReportComparer {
 
   void compare_part(const PartSummary& before, const PartSummary& after) {
     if (before.id != after.id) changes_.push_back({Aspect::name, after.id, after.kind, "", before.id, after.id});
-    if (before.runs.has_value() && before.runs != after.runs)
-      return add_runs(after, named(*before.runs ? State::works : State::stops));
-    // A report of 0.4.0 does not show that the hosts of a decentralized plan stand for their services.
-    const bool role_is_known =
-        before.kind != "database" && before.kind != "storage" && (before_.complete || after.required);
+    if (before.runs != after.runs) return add_runs(after, named(before.runs ? State::works : State::stops));
+    const bool role_is_known = before.kind != "database" && before.kind != "storage";
     if (before.required != after.required && role_is_known) {
       changes_.push_back({Aspect::part, after.id, after.kind, "", role_of(before), role_of(after)});
       if (after.required && add_weak_levels(after)) return;
@@ -164,14 +160,12 @@ class ReportComparer {
     for (const std::string& level : after_.levels) {
       const auto earlier = before.states.find(level);
       if (earlier == before.states.end()) continue;
-      const auto [best, worst] = earlier->second;
-      const State state = after.states.at(level).worst;
+      const State was = earlier->second, state = after.states.at(level);
       // The same kind of loss could stop the part before. The advised pin only makes it known which loss does.
-      const bool only_pinned = worst == State::may_stop && reports_.is_better(after.id);
-      if (state > worst) add_state(after, level, named(worst), !only_pinned, best == worst);
-      if (state > worst && only_pinned) changes_.back().why = "it is now known where it runs";
-      if (state < best) add_state(after, level, named(best), false, best == worst);
-      if (before_.complete) compare_data(before, after, level);
+      const bool only_pinned = was == State::may_stop && reports_.is_better(after.id);
+      if (state != was) add_state(after, level, named(was), state > was && !only_pinned);
+      if (state > was && only_pinned) changes_.back().why = "it is now known where it runs";
+      compare_data(before, after, level);
     }
     compare_volumes(before, after);
   }
@@ -181,7 +175,7 @@ class ReportComparer {
     if (before.data_lost.empty() || after.data_lost.empty() || before.data_place == after.data_place) return;
     const auto place_of = [&](const PartSummary& part) { return kNames.at(static_cast<std::size_t>(part.data_place)); };
     changes_.push_back({Aspect::volume, after.id, after.kind, "", place_of(before), place_of(after),
-                        after.required && after.data_place > before.data_place, true, gravity_of(DataLost::all)});
+                        after.required && after.data_place > before.data_place, gravity_of(DataLost::all)});
   }
 
   void compare_data(const PartSummary& before, const PartSummary& after, const std::string& level) {
@@ -192,7 +186,7 @@ class ReportComparer {
     const DataLost earlier = lost_of(before), now = lost_of(after);
     if (earlier == now || !before.why_not.empty() || !after.why_not.empty()) return;
     changes_.push_back({Aspect::data_lost, after.id, after.kind, level, named(earlier),
-                        after.data_lost.empty() ? ChangedValue() : named(now), now > earlier, true, gravity_of(now),
+                        after.data_lost.empty() ? ChangedValue() : named(now), now > earlier, gravity_of(now),
                         now > earlier ? after.data_lost_because : ""});
   }
 
@@ -219,8 +213,8 @@ class ReportComparer {
   void compare_levels() {
     for (const auto& [level, state] : before_.verdict)
       if (after_.single.contains(level) && state != State::stops)
-        changes_.push_back({Aspect::one_domain, "", "", level, named(state), named(State::stops), true, true,
-                            gravity_of(State::stops)});
+        changes_.push_back(
+            {Aspect::one_domain, "", "", level, named(state), named(State::stops), true, gravity_of(State::stops)});
     for (const auto& [level, state] : after_.verdict)
       if (before_.single.contains(level) && state != State::stops)
         changes_.push_back({Aspect::one_domain, "", "", level, named(State::stops), named(state)});
@@ -231,7 +225,7 @@ class ReportComparer {
       const auto earlier = before_.managers.survive.find(level);
       if (earlier == before_.managers.survive.end() || earlier->second == count) continue;
       changes_.push_back({Aspect::managers, "swarm", "swarm", level, static_cast<double>(earlier->second),
-                          static_cast<double>(count), count < earlier->second, true,
+                          static_cast<double>(count), count < earlier->second,
                           gravity_of(count == 0 ? State::stops : State::recovers),
                           count < earlier->second ? why_managers_stop(after_.managers, level) : ""});
     }
@@ -257,7 +251,7 @@ ReportChanges compare_reports(const ReportSummary& before, const ReportSummary& 
   // Without a spec, a report is named after its first stack.
   const bool names_one_of_many = after.stacks.size() > 1 && after.stacks.contains(after.name);
   const std::string name = names_one_of_many ? fmt::format("{} stacks", after.stacks.size()) : after.name;
-  return {name, before.complete, !before.services_unread, before.shows_data, ReportComparer(before, after).compare()};
+  return {name, !before.services_unread, ReportComparer(before, after).compare()};
 }
 
 }  // namespace planner::comparison

@@ -59,9 +59,6 @@ struct ReportChange {
   std::string loss = {};
   ChangedValue before = {}, after = {};
   bool worse = false;
-  /// If false, the earlier report shows only that the state was in a range, such as from "works" to "recovers".
-  /// `before` is then the end of that range that is nearest to `after`.
-  bool exact = true;
   /// This rank orders ReportChanges::changes. A higher one means a worse present state.
   int gravity = 0;
   /// The reason is worded to follow "because". For Aspect::data_left, it describes the whole change in sentences.
@@ -73,12 +70,8 @@ struct ReportChange {
 struct ReportChanges {
   /// The name of the cluster comes from the present report.
   std::string name;
-  /// If false, the earlier report is from release 0.4.0, and lacks exact states, lost data and availability.
-  bool complete = true;
   /// If false, the earlier report has no services, because its compose files had errors.
   bool services_compared = true;
-  /// If false, the earlier report lacks the volumes, the folders and the restart times.
-  bool data_compared = true;
   /// The changes with `worse` come first. Within both groups, Aspect::data_left leads, followed by falling `gravity`.
   std::vector<ReportChange> changes;
 
@@ -86,8 +79,7 @@ struct ReportChanges {
   bool worse() const { return !changes.empty() && changes.front().worse; }
 };
 
-/// Lists the differences between two parsed JSON reports. `after` is the present one, and must have exact states, which
-/// those of release 0.4.0 lack.
+/// Lists the differences between two parsed JSON reports. `after` is the present one.
 ReportChanges compare_reports(const ReportSummary& before, const ReportSummary& after);
 
 /// Returns the name of a part for use in a sentence, such as "web", "the database" or "the Swarm".

@@ -57,9 +57,8 @@ std::string state_words(const ReportChange& change, const std::string& losses) {
   if (!is_given(change.before))
     return fmt::format("The application now needs {}, which {} after the loss of {}{}.", subject_of(change), now,
                        losses, because(change));
-  const bool is_known = change.exact || change.before == ChangedValue("may_stop");
   return fmt::format("After the loss of {}, {} now {}{}. Before, it {}.", losses, subject_of(change), now,
-                     because(change), is_known ? state_tenses(change, change.before).past : "did not stop");
+                     because(change), state_tenses(change, change.before).past);
 }
 
 std::string availability_words(const ReportChange& change) {
@@ -178,14 +177,6 @@ Story changes_story(const ReportChanges& found, const std::string& file, int col
   if (!found.services_compared)
     story.sections.push_back(
         {"", {plain("The compose files of the earlier report had errors, so it says nothing about the services.")}});
-  if (!found.complete)
-    story.sections.push_back({"",
-                              {plain("The earlier report is from release 0.4.0. It lacks the lost data and the "
-                                     "availability, and may not show that a service is now interrupted.")}});
-  if (!found.data_compared)
-    story.sections.push_back({"",
-                              {plain("An earlier version wrote that report, so volumes, folders and the times of "
-                                     "restarts were not compared.")}});
   std::erase_if(story.sections, [](const Section& section) { return section.blocks.empty(); });
   return story;
 }
@@ -214,8 +205,8 @@ Json json_changes(const ReportChanges& found) {
                        {"text", change_words(change, "one " + change.loss)}});
   return {{"changes", std::move(changes)},
           {"worse", found.worse()},
-          {"complete", found.complete && found.services_compared},
-          {"data_compared", found.data_compared && found.services_compared}};
+          {"complete", found.services_compared},
+          {"data_compared", found.services_compared}};
 }
 
 }  // namespace
@@ -234,11 +225,7 @@ std::vector<std::string> change_paragraphs(const std::vector<ReportChange>& chan
 
 std::string print_changes(const ReportChanges& changes, const std::string& file, std::string_view format, int columns) {
   if (format == "json") return (json_text(json_changes(changes)) + "\n").text();
-  if (changes.changes.empty() && changes.services_compared) {
-    if (changes.data_compared) return "Nothing changed.\n";
-    return fmt::format("Nothing changed, as far as a report of release {} shows.\n",
-                       changes.complete ? "0.5.0" : "0.4.0");
-  }
+  if (changes.changes.empty() && changes.services_compared) return "Nothing changed.\n";
   const Story story = changes_story(changes, file, columns);
   return format == "markdown" ? story_markdown(story).text() : terminal_lines(story_text(story)).text();
 }

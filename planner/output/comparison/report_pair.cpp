@@ -9,8 +9,7 @@ namespace planner::comparison {
 namespace {
 
 bool survives_each_loss(const PartSummary& part) {
-  return std::ranges::all_of(part.states,
-                             [](const auto& each) { return each.second.worst <= application::State::recovers; });
+  return std::ranges::all_of(part.states, [](const auto& each) { return each.second <= application::State::recovers; });
 }
 
 bool is_now_pinned(const PartSummary& before, const PartSummary& after) {
@@ -20,7 +19,7 @@ bool is_now_pinned(const PartSummary& before, const PartSummary& after) {
 bool has_better_state(const PartSummary& before, const PartSummary& after) {
   return std::ranges::any_of(after.states, [&](const auto& now) {
     const auto earlier = before.states.find(now.first);
-    return earlier != before.states.end() && now.second.worst < earlier->second.best;
+    return earlier != before.states.end() && now.second < earlier->second;
   });
 }
 
@@ -78,7 +77,6 @@ ReportPair::ReportPair(const ReportSummary& earlier, const ReportSummary& presen
   match_renamed_stacks();
   for (const DataKeysOf keys_of : {sources_on_nodes, sources_of, data_folder_of}) match_services(keys_of);
   match_quorums_by_members();
-  match_services_in_zones();
   match_last_service();
   find_replacements();
   find_better_parts();
@@ -126,19 +124,6 @@ void ReportPair::match_quorums_by_members() {
   }
 }
 
-/// Up to release 0.7.0, a report on stack files had a part for each zone of a service, such as web-a for web.
-void ReportPair::match_services_in_zones() {
-  for (const PartSummary& part : after.parts) {
-    if (part.kind != "service" || before.services.contains(part.id) || earlier_names_.contains(part.id)) continue;
-    std::vector<std::string> gone;
-    const std::string start = part.id + "-";
-    for (auto each = before.services.lower_bound(start);
-         each != before.services.end() && each->first.starts_with(start); ++each)
-      if (!after.services.contains(each->first)) gone.push_back(each->first);
-    if (gone.size() > 1) earlier_names_[part.id] = gone.front();
-  }
-}
-
 /// Nothing identifies a service without data. If one goes and one comes that survives the same losses, it is renamed.
 void ReportPair::match_last_service() {
   const std::vector<const PartSummary*> gone = plain_services_only_in(before, after);
@@ -155,7 +140,7 @@ void ReportPair::find_replacements() {
   for (const PartSummary& proxy : after.parts) {
     const PartSummary* store = earlier_part(proxy);
     if (store == nullptr || survives_each_loss(*store) || !proxy.data_lost.empty()) continue;
-    if (before.complete && store->data_lost.empty()) continue;
+    if (store->data_lost.empty()) continue;
     std::vector<std::string> used = proxy.uses;
     while (!used.empty()) {
       const auto found = present_parts_.find({"quorum", used.back()});

@@ -49,7 +49,6 @@ class ReportPair {
   void match_renamed_stacks();
   void match_quorums_by_members();
   /// Matches services without data, if exactly one is gone and exactly one similar service is new.
-  void match_services_in_zones();
   void match_last_service();
   void find_replacements();
   void find_better_parts();

@@ -4,8 +4,8 @@
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 
-#include "planner/output/comparison/earlier_wordings.hpp"
 #include "planner/output/languages/json_text.hpp"
+#include "planner/output/report/json/report_json.hpp"
 
 namespace planner::comparison {
 namespace {
@@ -75,15 +75,12 @@ StoredData read_stored_data(const Json& json) {
     data.mounts.push_back({mount.at("target").get<std::string>(),
                            mount.at("reach").get<std::string>(),
                            {mount.value("volume", ""), mount.value("of_stack", false), mount.value("location", ""),
-                            mount.value("driver", ""), mount.value("subpath", "")},
-                           mount.contains("subpath")});
+                            mount.value("driver", ""), mount.value("subpath", "")}});
   return data;
 }
 
 void read_reasons(const Json& json, PartSummary& part) {
   part.data_lost_because = json.value("data_lost_because", "");
-  if (const Json& nodes = optional_at(json, "fatal_nodes"); nodes.size() == 1)
-    part.only_fatal_node = nodes.at(0).get<std::string>();
   for (const auto& [level, reason] : optional_at(json, "reasons").items()) {
     part.reasons[level] = reason.at("text").get<std::string>();
     if (const Json& restart = optional_at(reason, "restart"); !restart.is_null())
@@ -98,9 +95,6 @@ class SummaryReader {
 
   ReportSummary read() {
     summary_.name = report_.at("cluster").at("name").get<std::string>();
-    const auto has_states = [](const Json& part) { return part.contains("states"); };
-    summary_.complete = std::ranges::any_of(application_.at("parts"), has_states) ||
-                        std::ranges::any_of(optional_at(application_, "not_checked"), has_states);
     read_levels();
     for (const Json& part : application_.at("parts")) add_part(part, true);
     for (const Json& part : optional_at(application_, "not_checked")) add_part(part, false);
@@ -110,10 +104,6 @@ class SummaryReader {
     if (application_.contains("availability")) summary_.downtime = read_downtime(application_.at("availability"));
     if (application_.contains("heartbeat")) summary_.heartbeat_s = application_.at("heartbeat").value("seconds", 0.0);
     const Json& stored = optional_at(application_, "stored_data");
-    summary_.shows_data = !stored.is_null();
-    summary_.shows_workers = report_.contains("workers");
-    summary_.shows_state_before_loss = application_.contains("before_loss");
-    summary_.checks_revision = application_.value("checks_revision", 0);
     summary_.names_stack = !optional_at(stored, "stack").is_null();
     summary_.named_after_file = !optional_at(stored, "stack_named_after_file").is_null();
     for (const Json& each : optional_at(report_, "stacks")) summary_.stacks.insert(each.at("name").get<std::string>());
@@ -123,7 +113,7 @@ class SummaryReader {
       summary_.stored_data.emplace(each.at("service").get<std::string>(), read_stored_data(each));
     for (const char* key : {"jobs_without_replicas", "turned_off"})
       summary_.without_replicas.merge(application_.value(key, std::set<std::string>()));
-    if (application_.contains("only_if")) read_conditions();
+    read_conditions();
     return std::move(summary_);
   }
 
@@ -135,52 +125,22 @@ class SummaryReader {
     }
     for (const std::string level : {"group", "region", "zone", "rack"})
       if (report_.at("cluster").value(level + "s", 0) == 1) summary_.single.insert(level);
-    for (const Json* domains :
-         {&optional_at(optional_at(report_, "quorum"), "domains"), &optional_at(report_, "losses")})
-      for (const Json& domain : *domains)
-        level_of_[domain.at("id").get<std::string>()] = domain.at("level").get<std::string>();
   }
 
   void read_conditions() {
-    summary_.conditions.emplace();
     for (const Json& each : application_.at("only_if")) {
       const Json& part = each.at("part");
-      summary_.conditions->push_back({part.is_null() ? "" : part.get<std::string>(), each.at("text").get<std::string>(),
-                                      each.value("kind", ""), each.value("subject", std::vector<std::string>()),
-                                      each.value("amount", 0.0)});
-      if (!each.contains("kind")) identify_old_condition(summary_.conditions->back());
+      summary_.conditions.push_back({part.is_null() ? "" : part.get<std::string>(), each.at("text").get<std::string>(),
+                                     each.at("kind").get<std::string>(),
+                                     each.at("subject").get<std::vector<std::string>>(), each.value("amount", 0.0)});
     }
-  }
-
-  bool is_stopped_on(const Json& part, const std::string& level) const {
-    if (level == "node") return !part.at("fatal_nodes").empty();
-    return std::ranges::any_of(part.at("fatal"), [&](const Json& id) {
-      const auto found = level_of_.find(id.get<std::string>());
-      return found != level_of_.end() && found->second == level;
-    });
-  }
-
-  /// No required part is worse than the verdict.
-  StateRange range_of(const Json& part, bool checked, bool required, const std::string& level) const {
-    if (!checked) return {State::unknown, State::stops};
-    StateRange range = is_stopped_on(part, level) ? StateRange{State::may_stop, State::stops}
-                                                  : StateRange{State::works, State::unknown};
-    if (required) range.worst = std::max(range.best, std::min(range.worst, summary_.verdict.at(level)));
-    return range;
-  }
-
-  /// A required part that is not checked keeps the verdict of every level from being a guarantee.
-  bool is_required(const Json& part, bool checked) const {
-    if (summary_.complete) return part.value("required", false);
-    if (checked) return !part.value("optional", false) && !part.contains("member_of");
-    return std::ranges::all_of(summary_.verdict, [](const auto& each) { return each.second > State::recovers; });
   }
 
   void add_part(const Json& json, bool checked) {
     PartSummary part;
     part.id = json.at("id").get<std::string>();
     part.kind = json.at("kind").get<std::string>();
-    part.required = is_required(json, checked);
+    part.required = json.value("required", false);
     if (json.value("restarts_empty", false)) part.data_place = DataPlace::left_behind;
     if (json.value("data_without_volume", false)) part.data_place = DataPlace::task;
     if (part.data_place == DataPlace::task && json.contains("member_of"))
@@ -191,17 +151,11 @@ class SummaryReader {
       return;
     }
     if (!part.required && (!checked || json.contains("member_of"))) return;
-    part.runs = checked || summary_.complete ? std::optional(json.value("runs", true)) : std::nullopt;
+    part.runs = json.value("runs", true);
     part.why_not = json.value("why", "");
     part.uses = json.value("uses", std::vector<std::string>());
-    for (const std::string& level : summary_.levels) {
-      if (!summary_.complete) {
-        part.states[level] = range_of(json, checked, part.required, level);
-        continue;
-      }
-      const State state = value_named(json.at("states").at(level), State::stops);
-      part.states[level] = {state, state};
-    }
+    for (const std::string& level : summary_.levels)
+      part.states[level] = value_named(json.at("states").at(level), State::stops);
     for (const auto& [level, lost] : optional_at(json, "data_lost").items())
       part.data_lost[level] = value_named(lost, application::DataLost::all);
     read_reasons(json, part);
@@ -211,8 +165,7 @@ class SummaryReader {
   const Json& report_;
   const Json& application_;
   ReportSummary summary_;
-  std::map<std::string, std::string> level_of_;  // The keys are the ids of failure domains.
-  std::set<std::string> without_volume_;         // These quorums have a member without a volume.
+  std::set<std::string> without_volume_;  // These quorums have a member without a volume.
 };
 
 }  // namespace
@@ -223,7 +176,9 @@ SummaryReading read_report(std::string_view json) {
   if (report.is_discarded()) return {std::nullopt, "it is not JSON, or it is cut off"};
   if (optional_at(report, "application").contains("state")) return {std::nullopt, "it is the output of simulate"};
   if (!optional_at(report, "application").contains("verdict"))
-    return {std::nullopt, "it has no verdict on the application, as reports have since release 0.4.0"};
+    return {std::nullopt, "it has no verdict on the application"};
+  if (optional_at(report.at("application"), "checks_revision") != planner::report::kChecksRevision)
+    return {std::nullopt, "another release wrote it, whose checks differ. Make it again with this release"};
   try {
     return {SummaryReader(report).read(), ""};
   } catch (const std::exception&) {  // A key is missing, or has a value of another type.

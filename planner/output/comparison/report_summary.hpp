@@ -1,5 +1,5 @@
 #pragma once
-// Parses a JSON report of any swarmplan release since 0.4.0 into the values that `report --against` compares. A
+// Parses a JSON report into the values that `report --against` compares. A
 // report's verdict says which failures an application on a Swarm survives. A part is one thing that the application
 // needs, such as a service or a quorum (a group of services, its members, that replicate each other). A part is
 // unchecked if the input said too little to evaluate it. A level is a kind of failure domain, such as "node" or "zone".
@@ -21,15 +21,6 @@ namespace planner::comparison {
 using left_data::StoredData;
 using left_data::StoredMount;
 
-/// The state of a part lies between these bounds. They differ only for a report of 0.4.0, which says just which losses
-/// stop a part, and what the worst state of any part is.
-struct StateRange {
-  application::State best = application::State::works;
-  application::State worst = application::State::works;
-
-  friend bool operator==(const StateRange&, const StateRange&) = default;
-};
-
 /// Says where a part keeps its data. The values go from the safest to the least safe.
 enum class DataPlace {
   volume,       // A new task has the data, or waits for it.
@@ -49,8 +40,8 @@ struct PartSummary {
   std::string id, kind;
   /// If true, the application cannot work without the part.
   bool required = true;
-  /// If true, the part works while nothing is lost. The value is nullopt if the report does not say.
-  std::optional<bool> runs = true;
+  /// If true, the part works while nothing is lost.
+  bool runs = true;
   /// The text says why the part does not run, or why it was not checked. Otherwise it is empty.
   std::string why_not;
   /// The part depends on, or routes requests to, the parts with these ids.
@@ -58,7 +49,7 @@ struct PartSummary {
   /// A quorum has the value `task` if any of its members has.
   DataPlace data_place = DataPlace::volume;
   /// Maps each level to the state of the part after the worst loss of one domain.
-  std::map<std::string, StateRange> states;
+  std::map<std::string, application::State> states;
   /// Maps each level to the data that is gone if a domain never returns: `none`, `recent` (the last writes), `unknown`
   /// or `all`. The map is empty for a part without data.
   std::map<std::string, application::DataLost> data_lost;
@@ -68,21 +59,14 @@ struct PartSummary {
   std::map<std::string, RestartBound> restarts;
   /// The text explains `data_lost`.
   std::string data_lost_because;
-  /// The loss of this node stops the part. The name is empty if there is no such node, or if there are several.
-  std::string only_fatal_node;
 };
 
-/// A condition is something that must be true for the verdict to hold; the JSON lists them under `only_if`. Up to
-/// release 0.5.0, a condition has only its part and its text.
+/// A condition is something that must be true for the verdict to hold; the JSON lists them under `only_if`.
 struct ConditionSummary {
   std::string part;                  // The id is empty for the whole application.
   std::string text, kind;            // The text is for people. The kind is a stable id, such as "heartbeat".
   std::vector<std::string> subject;  // The condition is about these things, such as services or file servers.
   double amount = 0;                 // A larger amount demands more, such as more nodes with a label.
-  /// Release 0.5.0 used one text for several kinds of conditions. A condition of its reports may be of these too.
-  std::vector<std::string> other_kinds = {};
-  /// Such a report does not show the subject, so the condition stands for every one of its kind and part.
-  bool any_subject = false;
 };
 
 /// A part is identified by its kind and its id, in that order.
@@ -93,8 +77,7 @@ struct DowntimeSummary {
   double minutes_per_year = 0;
   /// Maps each part to its own minutes of downtime a year.
   std::map<PartKey, double> by_part;
-  /// Maps a level, or one domain such as a certain zone, to the probability that it is down, as the user gave it. It is
-  /// empty up to release 0.5.0.
+  /// Maps a level, or one domain such as a certain zone, to the probability that it is down, as the user gave it.
   std::map<std::string, double> rates;
 };
 
@@ -110,16 +93,6 @@ struct ManagersSummary {
 struct ReportSummary {
   /// The report is about the cluster of this name.
   std::string name;
-  /// If false, the report is from 0.4.0, and lacks the exact states of the parts, the lost data and the availability.
-  bool complete = true;
-  /// If false, the report is from 0.5.0 or older, and lacks the stored data, the restarts and the kinds of conditions.
-  bool shows_data = true;
-  /// If false, the report is from 0.6.0 or older.
-  bool shows_workers = true;
-  /// If false, the report is from 0.7.0 or older.
-  bool shows_state_before_loss = true;
-  /// The number rises with each release that checks for new kinds of conditions. It is 0 up to 0.8.0.
-  int checks_revision = 0;
   /// The cluster has several domains on each of these levels, which go from small to large: "node", then "zone".
   std::vector<std::string> levels;
   /// The cluster has only one domain on each of these levels, such as "region" if all nodes are in one region.
@@ -137,9 +110,9 @@ struct ReportSummary {
   bool services_unread = false;
   /// Swarm's dispatcher heartbeat has this period in seconds. The value is 0 if the report does not say.
   double heartbeat_s = 0;
-  /// The downtime and the conditions are each nullopt if the report lacks them.
+  /// The downtime is nullopt if the spec has no failure rates.
   std::optional<DowntimeSummary> downtime;
-  std::optional<std::vector<ConditionSummary>> conditions;
+  std::vector<ConditionSummary> conditions;
   /// If true, `name` is known to be the name of the Docker stack.
   bool names_stack = false;
   /// If true, a plan would call the stack `name`, but only because its spec has that file name.

@@ -49,19 +49,6 @@ Markdown command_on_spec(const rules::Facts& facts, std::string_view command, st
       fmt::format("swarmplan {} {}{}", command, text::shell_word(deployment::spec_name(facts)), option));
 }
 
-/// A file of the plan by its name; by the command that prints it if the folder has another file of that name.
-Markdown machines_file(const report::Report& report, std::string_view file, std::string_view option) {
-  if (std::ranges::count(report.left_out, file) == 0) return markdown_code(file);
-  return "the output of " + command_on_spec(report.facts, "machines", option);
-}
-
-Markdown left_out_notes(const report::Report& report) {
-  Markdown text;
-  for (const std::string& file : report.left_out)
-    text += Markdown("{} in this folder is your own file, and no part of this plan.\n\n", markdown_code(file));
-  return text;
-}
-
 /// A plan with errors is written all the same, so whoever follows it must see them first.
 Markdown errors_note(const report::Report& report) {
   constexpr std::size_t kMostListed = 8;
@@ -134,8 +121,7 @@ Markdown machines_step(const report::Report& report) {
       exist ? Markdown("Check the machines, and create those that do not exist yet:")
             : Markdown("Create the machines:"),
       placeholders_note(facts.cluster.topology), command_on_spec(facts, "machines"),
-      machines_file(report, "machines.auto.tfvars.json", " --format tfvars"), ports,
-      machines_file(report, "cloud-init.yaml", " --format cloud-init"), login,
+      markdown_code("machines.auto.tfvars.json"), ports, markdown_code("cloud-init.yaml"), login,
       other_release_note(facts.cluster.topology) + resources_note(facts.cluster.topology));
 }
 
@@ -383,7 +369,7 @@ Markdown steps_for_running_swarm(const report::Report& report) {
   Markdown text(
       "Run the commands in this folder.\n\n"
       "1. Point `docker` at a manager, and check the plan against your Swarm. This changes nothing:\n\n{}\n",
-      markdown_commands("export DOCKER_HOST=ssh://USER@MANAGER\n" + deploy_command(report) + " --check\n", 1));
+      markdown_commands("export DOCKER_HOST=ssh://USER@MANAGER\n./deploy.sh --check\n", 1));
   const Markdown pins = pins_step(facts, 2);
   const int number = pins.empty() ? 2 : 3;
   return text + pins +
@@ -391,8 +377,7 @@ Markdown steps_for_running_swarm(const report::Report& report) {
              "{}. Deploy, and wait until every service runs:\n\n{}\n"
              "{}. In the folder of the spec, {} lists what still differs from the plan.\n\n"
              "## If the Swarm does not exist yet\n\n",
-             number, markdown_commands(deploy_command(report) + "\n", 1), number + 1,
-             command_on_spec(facts, "drift", " --live"));
+             number, markdown_commands("./deploy.sh\n", 1), number + 1, command_on_spec(facts, "drift", " --live"));
 }
 
 Markdown centralized(const report::Report& report) {
@@ -473,8 +458,7 @@ Markdown decentralized(const report::Report& report) {
 
 Markdown emit_next_markdown(const report::Report& report) {
   const rules::Facts& facts = report.facts;
-  Markdown text =
-      "# " + Markdown::of(facts.cluster.name) + ": what to do next\n\n" + errors_note(report) + left_out_notes(report);
+  Markdown text = "# " + Markdown::of(facts.cluster.name) + ": what to do next\n\n" + errors_note(report);
   if (facts.cluster.control == model::Control::centralized && !facts.quorum)
     return text +
            "The layout has no manager, so there is no Swarm to make: these files cannot be used yet. Give three zones "

@@ -2,21 +2,12 @@
 
 #include <set>
 
-#include "planner/base/text/path.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/deployment/service_files.hpp"
 #include "planner/output/languages/markdown_text.hpp"
-#include "planner/output/scripts/deploy_script.hpp"
 
 namespace planner::emit {
-
-Shell deploy_command(const report::Report& report) {
-  if (std::ranges::count(report.left_out, scripts::kDeployScript) == 0) return "./deploy.sh";
-  const std::string spec = deployment::spec_name(report.facts);
-  const Shell login = deployment::login_option(report.facts.stack).empty() ? Shell() : Shell(" --with-registry-auth");
-  return Shell("swarmplan deploy {}", text::path_from(report.facts.spec_from_plan + "/", spec)) + login;
-}
 
 Markdown stacks_step(const report::Report& report, int number, const Shell& variables) {
   std::set<std::string> env_files;
@@ -31,7 +22,7 @@ Markdown stacks_step(const report::Report& report, int number, const Shell& vari
       "missing, "
       "deploys, and waits until every service runs.{}{}\n",
       number, report.facts.cluster.stacks.size() > 1 ? "stacks" : "stack",
-      markdown_commands(variables + deploy_command(report) + "\n", 1), sources,
+      markdown_commands(variables + "./deploy.sh\n", 1), sources,
       report.facts.cluster.swarm_id.empty()
           ? Markdown(
                 " The first deploy prints a line with `swarm_id`. Add it to the spec, because later changes need it.")

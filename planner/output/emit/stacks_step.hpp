@@ -5,9 +5,6 @@
 
 namespace planner::emit {
 
-/// Returns the command that deploys from the folder of the plan, whose deploy.sh may be a file of the user.
-Shell deploy_command(const report::Report& report);
-
 /// Returns the step that deploys the stacks. `variables` stand before its command.
 Markdown stacks_step(const report::Report& report, int number, const Shell& variables);
 

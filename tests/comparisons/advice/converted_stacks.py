@@ -71,17 +71,6 @@ class WaysIn(InOwnFolder):
             project(table, web={"image": "example/shop:1"})
             self.assertEqual(conditions(), set())
 
-    def test_conditions_that_0_8_could_not_report_are_not_worse(self):
-        for web in {"image": "example/shop:1"}, {**WEB, "build": "."}:
-            project(web=web)
-            earlier = json.loads(swarmplan("report", "--format", "json").stdout)
-            earlier["application"]["only_if"] = []
-            write("before.json", json.dumps(earlier))
-            swarmplan("report", "--against", "before.json", codes=(1,))
-            del earlier["application"]["checks_revision"]
-            write("before.json", json.dumps(earlier))
-            swarmplan("report", "--against", "before.json")
-
 
 class Conversion(InOwnFolder):
     def test_a_built_image_gets_a_step_and_one_condition(self):
@@ -149,13 +138,6 @@ class Findings(InOwnFolder):
                               ("/run/media/disk", "may_stop"), ("/run/shop/data", "may_stop")):
             project(AS_WRITTEN, {"volumes": {"state": None}}, web={**WEB, "volumes": [f"state:{target}"]})
             self.assertEqual(application_of("compose.yml")["verdict"]["node"], state, target)
-
-    def test_a_volume_under_run_that_was_data_for_0_8_0_is_not_left_behind(self):
-        project(AS_WRITTEN, {"volumes": {"state": None}}, web={**WEB, "volumes": ["state:/run/haproxy"]})
-        earlier = json.loads(swarmplan("report", "compose.yml", "--format", "json").stdout)
-        earlier["application"]["stored_data"]["services"][0]["mounts"][0]["reach"] = "node"
-        write("earlier.json", json.dumps(earlier))
-        self.assertNotIn(b"behind", swarmplan("report", "compose.yml", "--against", "earlier.json").stdout)
 
     def test_a_store_and_declared_data_may_be_under_run(self):
         for web in ({"image": "redis:7", "command": "redis-server --appendonly yes --dir /run/redis"},

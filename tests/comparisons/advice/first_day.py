@@ -231,16 +231,6 @@ class BeforeAnyLoss(WithStack):
         self.judge(web={"image": SHOP, "environment": ["PUBLIC_URL=http://localhost:3000"]})
         self.assertEqual(self.conditions, set())
 
-    def test_a_condition_that_the_earlier_release_could_not_report_is_not_worse(self):
-        self.judge(web={"image": "wordpress:6", "environment": ["WORDPRESS_DB_HOST=localhost"]})
-        earlier = json.loads(swarmplan("report", "--format", "json").stdout)
-        earlier["application"]["only_if"] = []
-        write("before.json", json.dumps(earlier))
-        swarmplan("report", "--against", "before.json", codes=(1,))
-        del earlier["application"]["before_loss"], earlier["application"]["checks_revision"]
-        write("before.json", json.dumps(earlier))
-        swarmplan("report", "--against", "before.json")
-
 
 class GlobalServices(WithStack):
     AGENT = {"image": "example/shipper:1", "volumes": ["state:/state"], "deploy": {"mode": "global"}}

@@ -1,6 +1,8 @@
-"""Reads the code blocks of a page of the manual, and applies those that are files or edits of files."""
+"""Reads the code blocks of a page of the manual, applies those that are files or edits, and runs the commands."""
+import os
 import pathlib
 import re
+import subprocess
 
 DOCS = pathlib.Path(__file__).resolve().parents[3] / "docs"
 
@@ -25,6 +27,23 @@ def apply_block(language, text):
 def commands_of(text):
     """Returns each command of a block, with the output that follows it."""
     return re.findall(r"^\$ (.*)\n((?:(?!\$ ).*\n)*)", text, re.M)
+
+
+def follow(blocks, program):
+    """Takes the steps of a page in the working folder, and yields each command with its excerpt and its result.
+
+    No command reaches an engine."""
+    shell = {"PATH": f"{program.parent}:{os.environ['PATH']}", "DOCKER_HOST": "unix:///nonexistent"}
+    for language, text in blocks:
+        if re.match(r"# [\w./-]*\.\w+\n", text):
+            os.makedirs(os.path.dirname(text.split()[1]) or ".", exist_ok=True)
+            apply_block(language, text)
+        for command, excerpt in commands_of(text) if language == "text" else []:
+            if command.startswith("cd "):
+                os.chdir(command.removeprefix("cd "))
+            elif not command.startswith("sudo "):
+                yield command, excerpt, subprocess.run(command, shell=True, env=shell, stdout=subprocess.PIPE,
+                                                       stderr=subprocess.STDOUT, text=True, check=False)
 
 
 def shows(output, excerpt):

@@ -6,16 +6,13 @@ text, each "$ COMMAND" is run, and must print the lines after it. Blocks of the 
 left to the tests on engines. The folder has a copy of examples/, which a page may enter with "$ cd".
 """
 import contextlib
-import os
 import pathlib
-import re
 import shutil
-import subprocess
 import sys
 import tempfile
 import unittest
 
-from manual_pages import DOCS, apply_block, blocks_of, commands_of, shows
+from manual_pages import DOCS, blocks_of, follow, shows
 
 SWARMPLAN = pathlib.Path(sys.argv[1]).resolve()
 PAGES = sys.argv[2:] or [
@@ -24,40 +21,16 @@ PAGES = sys.argv[2:] or [
     "model.md", "lint.md", "data-quorums.md", "from-compose.md"]
 
 
-def is_file(text):
-    return re.match(r"# [\w./-]*\.\w+\n", text) is not None
-
-
-def run(command):
-    """No command reaches an engine."""
-    shell = {"PATH": f"{SWARMPLAN.parent}:{os.environ['PATH']}", "DOCKER_HOST": "unix:///nonexistent"}
-    return subprocess.run(command, shell=True, env=shell, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
-                          check=False)
-
-
 class Pages(unittest.TestCase):
-    def follow(self, blocks):
-        """Returns the number of commands that ran."""
-        count = 0
-        for language, text in blocks:
-            if is_file(text):
-                os.makedirs(os.path.dirname(text.split()[1]) or ".", exist_ok=True)
-                apply_block(language, text)
-            for command, excerpt in commands_of(text) if language == "text" else []:
-                if command.startswith("cd "):
-                    os.chdir(command.removeprefix("cd "))
-                elif not command.startswith("sudo "):
-                    done = run(command)
-                    self.assertIn(done.returncode, (0, 1), f"{command} printed:\n{done.stdout}")
-                    self.assertTrue(shows(done.stdout, excerpt), f"{command} printed:\n{done.stdout}")
-                    count += 1
-        return count
-
     def test_each_command_prints_what_the_page_shows(self):
         for page in PAGES:
             with self.subTest(page), tempfile.TemporaryDirectory() as folder, contextlib.chdir(folder):
                 shutil.copytree(DOCS.parent / "examples", "examples")
-                self.assertGreater(self.follow(blocks_of((DOCS / page).read_text(encoding="utf-8"))), 0)
+                runs = list(follow(blocks_of((DOCS / page).read_text(encoding="utf-8")), SWARMPLAN))
+                self.assertTrue(runs)
+                for command, excerpt, done in runs:
+                    self.assertIn(done.returncode, (0, 1), f"{command} printed:\n{done.stdout}")
+                    self.assertTrue(shows(done.stdout, excerpt), f"{command} printed:\n{done.stdout}")
 
     def test_each_page_opens_with_something_to_paste(self):
         for page in PAGES:

@@ -1,9 +1,6 @@
 """second_plan.py SWARMPLAN: checks what `plan` says over an earlier plan, and the order of its stacks."""
 import json
-import pathlib
-import shutil
 import sys
-import tarfile
 import unittest
 
 import yaml
@@ -11,10 +8,6 @@ from fix_cases import InOwnFolder, read, write
 from fix_runs import files_in, one_line, swarmplan
 from stack_cases import NODES, database, listed, on, report, stack_file
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "compatibility"))
-from upgrade_steps import STEPS  # noqa: E402
-
-RELEASES = pathlib.Path(__file__).resolve().parents[2] / "data/releases"
 DB = """[services.db]
 image = "postgres:16"
 replicas = 1
@@ -139,32 +132,6 @@ class Changes(InOwnFolder):
         stack_file("shop/stack.yml", web={"image": "web:1", "deploy": {"replicas": 1}})
         done = swarmplan("report", ".", "--against", "old.json", "--format", "markdown", codes=(1,))
         self.assertTrue(done.stdout.startswith(b"# 2 stacks: 1 thing got worse"), done.stdout)
-
-    def test_folders_of_earlier_releases(self):
-        for archive in RELEASES.glob("*/plan.tar.gz"):
-            folder = shutil.copytree(archive.parent / "files", archive.parent.name)
-            with tarfile.open(archive) as opened:
-                opened.extractall(folder)
-            for step in STEPS.get(archive.parent.name, []):
-                step.apply(folder)
-            out = next(pathlib.Path(folder).rglob(".swarmplan-manifest")).parent
-            words = ["plan", str(out.parent / ("witness.toml" if out.parent.name == "examples" else "cluster.toml")),
-                     "-o", str(out)]
-            said = swarmplan(*words, "--check", codes=(1,)).stderr
-            version = swarmplan("--version").stdout.decode().split()[-1]
-            if f"release: {version}\n" not in read(f"{out}/.swarmplan-manifest"):
-                self.assertRegex(said, rb"an earlier release|release, 0\.[78]\.0,")
-            if (out / "deploy.sh").exists():  # From 0.7.0 on, it is a file of the plan.
-                self.assertNotIn(b"LAST PLAN", swarmplan(*words).stdout)
-                swarmplan(*words, "--check")
-                continue
-            write(f"{out}/deploy.sh", "echo mine\n")
-            done = swarmplan(*words)
-            self.assertIn(b"deploy.sh: it is your own file", done.stderr)
-            self.assertNotIn(b"LAST PLAN", done.stdout)
-            self.assertEqual(read(f"{out}/deploy.sh"), "echo mine\n")
-            self.assertNotIn("./deploy.sh", read(f"{out}/NEXT.md"))
-            self.assertNotIn(b"release", swarmplan(*words, "--check").stderr)
 
 
 class Order(InOwnFolder):

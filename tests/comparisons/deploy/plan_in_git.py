@@ -111,25 +111,25 @@ class Damage(InProject):
         self.assertIn(".swarmplan-manifest is missing", swarmplan("plan", code=3))
         said = swarmplan("plan", "--force")
         self.assertIn("+ fra-a-worker-2", said)
-        self.assertNotIn("your own", said)
         self.assertIn("fra-a-worker-2", read("plan/machines.auto.tfvars.json"))
 
     def test_what_cannot_be_compared_is_named(self):
         for name, named in [("stacks/site.yml", ": the stack site."),
-                            ("deploy.json", "node labels and the stack own.")]:
+                            ("deploy.json", "node labels, the stack own and the stack site.")]:
             os.remove("plan/" + name)
             said = swarmplan("plan")
             self.assertIn(named, said)
             self.assertNotIn("+ s", said)
         for old, new in [('record": 1', 'record": 2'), ('"stacks": [', '"stacks": [7, '), ('"pools"', "<<<<<<<")]:
             edit("plan/deploy.json", old, new)
-            self.assertIn("node labels and the stack own.", swarmplan("plan", "--force"))
+            self.assertIn("node labels, the stack own and the stack site.", swarmplan("plan", "--force"))
 
-    def test_the_users_own_files_stay(self):
+    def test_the_users_own_files_stop_the_plan(self):
         for name in ("deploy.json", ".gitattributes"):
             write("plan/" + name, "mine\n")
-            swarmplan("plan", "--force")
+            self.assertIn(f"plan/{name}: was edited", swarmplan("plan", code=3))
             self.assertEqual(read("plan/" + name), "mine\n")
+            swarmplan("plan", "--force")
 
 
 main()

@@ -46,38 +46,6 @@ TEST_CASE("init -f keeps a file that runs as a stack, converts another, and its 
   CHECK(run({"init", "--live"}).err.ends_with("rm cluster.toml && swarmplan init -f db.yml -f wiki.yml --live\n"));
 }
 
-TEST_CASE("the records of deploy.sh change no result, in a running Swarm or in a dump") {
-  const std::string records = R"([
-{"ID":"c1","Spec":{"Name":"swarmplan-record-0123456789ab","Data":"MQo=",
-  "Labels":{"com.docker.stack.namespace":"shop","swarmplan.record":"1"}}},
-{"ID":"c2","Spec":{"Name":"swarmplan-record-ba9876543210","Data":"MQo=",
-  "Labels":{"com.docker.stack.namespace":"gone","swarmplan.record":"1"}}}])";
-  const std::string listed = R"({"CreatedAt":"2 minutes ago","ID":"c1","Labels":"swarmplan.record=1",
-  "Name":"swarmplan-record-0123456789ab","UpdatedAt":"2 minutes ago"})";
-  const auto results = [&](const std::string& configs, const std::string& rows) {
-    const ScriptedEngine engine(shop + "/configs) reply '" + configs + "';;");
-    const TemporaryFolder folder;
-    const WorkingFolder working(folder.path);
-    folder.write("compose.yml", "services:\n  web: {image: 'web:1'}\n");
-    std::string all;
-    const auto add = [&](const std::vector<std::string>& arguments) {
-      const Outcome outcome = run(arguments);
-      CHECK_MESSAGE(outcome.code < 2, outcome.err);
-      all += outcome.out + outcome.err;
-    };
-    add({"snapshot"});
-    add({"init", "--live"});
-    all += read_file("cluster.toml");
-    folder.write("swarm.json", run({"snapshot"}).out + configs + rows);
-    for (const char* input : {"--live", "swarm.json"}) {
-      for (const char* command : {"lint", "report", "import"}) add({command, input});
-      add({"drift", "cluster.toml", input});
-    }
-    return all;
-  };
-  CHECK(results(records, listed) == results("[]", ""));
-}
-
 TEST_CASE("a snapshot has the cluster volumes, without what may be a password") {
   const ScriptedEngine engine(
       with_service(R"({"ID":"s1","Spec":{"TaskTemplate":{"ContainerSpec":{"Mounts":[{"Type":"cluster"}]}}}})") +

@@ -107,7 +107,6 @@ TEST_CASE("deploy.json belongs to the plan, however it is formatted") {
     CHECK(run({"plan", "cluster.toml", "--check"}).code == 0);
     const Outcome again = shop.plan(kShop + kMigrate);
     CHECK(again.code == 0);
-    CHECK_FALSE(has(again.err, "your own file"));
     CHECK_FALSE(has(again.err, "Not compared"));
     CHECK(has(read_file("plan/deploy.json"), "migrate"));
   }
@@ -115,7 +114,7 @@ TEST_CASE("deploy.json belongs to the plan, however it is formatted") {
   CHECK(run({"plan", "cluster.toml", "--check"}).code == 1);
   const std::string own = R"({"about": "swarmplan_record", "inner": {"swarmplan_record": 1}})";
   shop.folder.write("plan/deploy.json", own);
-  CHECK(has(shop.plan(kShop).err, "your own file"));
+  CHECK(has(shop.plan(kShop).err, "deploy.json: was edited since swarmplan wrote it"));
   CHECK(read_file("plan/deploy.json") == own);
 }
 

@@ -9,6 +9,10 @@
 
 namespace planner::report {
 
+/// Rises with each release that corrects a verdict or checks for new kinds of conditions. Reports with different
+/// numbers are not compared, because they can differ although the files are the same.
+inline constexpr int kChecksRevision = 2;
+
 JsonText emit_report_json(const Report& report);
 
 /// Returns a number up to 2^53, the limit of exact doubles, and a decimal string beyond it.

@@ -187,7 +187,7 @@ Json json_application(const rules::Facts& facts) {
                {"goals", std::move(goals)},
                {"assumed", std::move(assumed)},
                {"only_if", json_conditions(application::conditions_of(facts.cluster, all))},
-               {"checks_revision", 1},
+               {"checks_revision", kChecksRevision},
                {"heartbeat", json_heartbeat(facts.cluster)},
                {"unless_shared", facts.unless_shared.paths},
                {"fixes", json_fixes(facts)},

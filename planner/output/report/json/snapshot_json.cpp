@@ -54,12 +54,6 @@ std::string only_the_place(const std::string& key, const std::string& value) {
   return fmt::to_string(fmt::join(kept, ","));
 }
 
-/// The deploy.sh of 0.9.0 keeps its records in configs that no service uses.
-bool is_record_of_deploy(Json& value) {
-  return at_path(value, {"Spec", "Labels", "swarmplan.record"}) != nullptr &&
-         at_path(value, {"Spec", "Data"}) != nullptr;
-}
-
 struct Trimmer {
   bool environment, options, masks;
   LeftOut left_out = {};
@@ -153,7 +147,7 @@ Snapshot make_snapshot(std::span<const std::string> answers, bool environment, b
   Trimmer trimmer{environment, options, !environment && !in_memory};
   JsonText text;
   const auto add = [&](Json& value) {
-    if (!value.is_object() || is_record_of_deploy(value)) return;
+    if (!value.is_object()) return;
     trimmer.trim(value);
     if (trimmer.masks) mask_digests_of_secrets(value);
     text += text.empty() ? JsonText("[\n") : JsonText(",\n");

@@ -15,7 +15,6 @@ struct Report {
   std::vector<text::Finding> findings;
   std::vector<failure::ServiceLoss> services = {};  // the worst loss of each level; empty: not judged
   int columns = text::kPageWidth;                   // of the text report
-  std::vector<std::string> left_out = {};           // files of the plan in whose place the folder has the user's own
   std::string details_file = {};                    // where a plan has the whole report; empty: --details prints it
 };
 

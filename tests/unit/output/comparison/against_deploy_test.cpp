@@ -28,17 +28,9 @@ Names write_version(const GivenStack& given, const Version& version) {
   return has(version.spec, kCompose) ? Names{"report", "cluster.toml"} : Names{"report", "cluster.toml", "stack.yml"};
 }
 
-/// Removes the fields that release 0.5.0 did not write.
-void make_older(nlohmann::json& application) {
-  application.erase("stored_data");
-  for (nlohmann::json& part : application["parts"]) part.erase("reasons");
-  for (nlohmann::json& each : application["only_if"]) each = {{"part", each["part"]}, {"text", each["text"]}};
-}
-
-void expect(const Version& before, const Version& after, int code, const std::string& words, bool older = false) {
+void expect(const Version& before, const Version& after, int code, const std::string& words) {
   const GivenStack given("");
-  nlohmann::json report = GivenStack::json_of(write_version(given, before));
-  if (older) make_older(report["application"]);
+  const nlohmann::json report = GivenStack::json_of(write_version(given, before));
   given.folder.write("before.json", report.dump());
   Names arguments = write_version(given, after);
   arguments.insert(arguments.end(), {"--against", "before.json"});
@@ -82,7 +74,6 @@ TEST_CASE("a database that is pinned to another node leaves its data behind, wit
   expect({stack_of({})}, {moved}, 1,
          "Worse - The deploy leaves the data of db behind on a1, because db now runs on b1.");
   expect({stack_of({}), ""}, {moved, ""}, 1, "behind on a node with node.hostname == a1");
-  expect({stack_of({})}, {moved}, 1, "behind on a1", true);
   expect({stack_of({}), ""}, {stack_of({.where = "node.hostname==A1"}), ""}, 0, "Nothing changed.");
   expect({stack_of({}), ""}, {stack_of({.where = "node.labels.db == true"}), ""}, 1, "may leave the data of db");
 }
@@ -160,21 +151,19 @@ TEST_CASE("a device is compared without its secrets and its further servers") {
   expect(with_device(":s3,key=secret:a"), with_device(":s3,key=secret:b"), 1, "at :s3:a to the volume up at :s3:b");
 }
 
-TEST_CASE("conditions are compared by what they demand, also with a report that has only their text") {
+TEST_CASE("conditions are compared by what they demand") {
   const std::string volumes = fmt::format("up: {0}, renamed: {0}, far: {1}", nfs("nas"), nfs("far"));
   const auto mounting = [&](const std::string& mounts, const std::string& more = "") {
     return Version{web("volumes: [" + mounts + "]", volumes, more)};
   };
   const std::string one_file = "'/etc/a.conf:/etc/a.conf:ro'";
   const std::string two_files = one_file + ", '/etc/b.conf:/etc/b.conf:ro'";
-  for (const bool older : {false, true}) {
-    expect(mounting(two_files), mounting(one_file), 0, "Nothing changed", older);
-    expect(mounting(one_file), mounting(two_files), 1, "/etc/b.conf", older);
-    expect(mounting("'up:/files'"), mounting("'renamed:/files'"), 0, "Nothing changed", older);
-    expect(mounting("'up:/files', 'far:/more'"), mounting("'up:/files'"), 0, "othing", older);
-    expect(mounting("'up:/files'"), mounting("'up:/files'", "  api: {image: shop/api:1, volumes: ['up:/files']}\n"), 0,
-           "nothing got worse", older);
-  }
+  expect(mounting(two_files), mounting(one_file), 0, "Nothing changed");
+  expect(mounting(one_file), mounting(two_files), 1, "/etc/b.conf");
+  expect(mounting("'up:/files'"), mounting("'renamed:/files'"), 0, "Nothing changed");
+  expect(mounting("'up:/files', 'far:/more'"), mounting("'up:/files'"), 0, "othing");
+  expect(mounting("'up:/files'"), mounting("'up:/files'", "  api: {image: shop/api:1, volumes: ['up:/files']}\n"), 0,
+         "nothing got worse");
   expect(mounting("'up:/files'"), mounting("'up:/files', 'far:/more'"), 1, "because it uses far");
 }
 

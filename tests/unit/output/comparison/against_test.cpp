@@ -2,7 +2,6 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "planner/output/comparison/report_summary.hpp"
 #include "tests/support/given_stack.hpp"
 
 namespace cli::test::against_test {
@@ -147,73 +146,23 @@ TEST_CASE("a new condition, more lost data and a lower availability are worse") 
   CHECK(changes.back()[4] == true);
 }
 
-TEST_CASE("a condition that an earlier release worded otherwise is not a change") {
-  const std::string services =
-      "  web: {image: shop/web:1, ports: [{published: 80, target: 80, mode: host}], deploy: {restart_policy: "
-      "{condition: on-failure}}}\n";
-  const PullRequest request(services, services);
-  json report = json::parse(read_file("before.json"));
-  const auto compare_with = [&](const std::string& service) {
-    report["application"]["only_if"] = {
-        {{"part", "web"}, {"text", "clients follow web to its new node: it publishes a port in host mode"}},
-        {{"part", "web"},
-         {"text", "no task of " + service + " exits with code 0, as it may when its node shuts down"}}};
-    request.write("before.json", report.dump());
-    return PullRequest::changes();
-  };
-  CHECK(compare_with("web").empty());
-  CHECK(PullRequest::compare().code == 0);
-  CHECK_FALSE(compare_with("other").empty());
-}
-
-TEST_CASE("the conditions of 0.5.0 get their kind, subject and amount when the report is read") {
-  const auto read = [](const std::string& text) {
-    json report = json::parse(read_file(repository("tests/data/report_of_0.4.0.json")));
-    report["application"]["only_if"] = {{{"part", "web"}, {"text", text}}};
-    const planner::comparison::ConditionSummary found =
-        planner::comparison::read_report(report.dump()).summary->conditions->front();
-    return json{found.kind, found.subject, found.amount};
-  };
-  CHECK(read("every node has ./a.conf, ./b.conf and /etc/c") ==
-        R"(["path-on-each-node", ["./a.conf", "./b.conf", "/etc/c"], 0])"_json);
-  CHECK(read("every node has a, b and 7 more") == R"(["path-on-each-node", [], 0])"_json);
-  CHECK(read("every node has a plugin with the name zfs") == R"(["driver-not-built-in", ["zfs"], 0])"_json);
-  CHECK(read("you replace the lost tasks of web yourself") == R"(["replica-not-replaced", ["web"], 2])"_json);
-  CHECK(read("3 nodes have db=true") == R"(["node-labels", ["db=true"], 3])"_json);
-  CHECK(read("you fix what `swarmplan lint` reports as port-clash") == R"(["port-clash", [], 0])"_json);
-  CHECK(read("Swarm marks no healthy node Down when it loses the 2 managers of eu.a at once, which a heartbeat of 5 s "
-             "does not ensure") == R"(["heartbeat", [], 10])"_json);
-  CHECK(read("you fix what `swarmplan lint` reports as ") == R"(["", [], 0])"_json);
-  CHECK(read("no release wrote this") == R"(["", [], 0])"_json);
-}
-
-TEST_CASE("a condition of 0.5.0 excuses the same demand, and no stricter one") {
-  const auto service = [](const std::string& policy) {
-    return "  web: {image: shop/web:1, ports: ['80:80'], deploy: {replicas: 2, restart_policy: {" + policy + "}}}\n";
-  };
-  const auto code_against = [&](const std::string& text) {
-    const PullRequest request(service("max_attempts: 3"), service("max_attempts: 3"));
-    json report = json::parse(read_file("before.json"));
-    report["application"]["only_if"] = {{{"part", "web"}, {"text", text}}};
-    request.write("before.json", report.dump());
+TEST_CASE("a condition is worse if it is new or stricter, whatever its words") {
+  const std::string service =
+      "  web: {image: shop/web:1, ports: ['80:80'], deploy: {replicas: 2, restart_policy: {max_attempts: 3}}}\n";
+  const PullRequest request(service, service);
+  const json report = json::parse(read_file("before.json"));
+  REQUIRE(report["application"]["only_if"].size() == 1);
+  const auto code_with = [&](const char* key, const json& value) {
+    json earlier = report;
+    earlier["application"]["only_if"][0][key] = value;
+    request.write("before.json", earlier.dump());
     return PullRequest::compare().code;
   };
-  CHECK(code_against("earlier failures have not used up the restart attempts of web") == 0);
-  CHECK(code_against("you replace the lost tasks of web yourself") == 0);
-  CHECK(code_against("no task of web exits with code 0, as it may when its node shuts down") == 1);
-}
-
-TEST_CASE("a condition that 0.6.0 did not look for is worse only against a later report") {
-  const std::string service = "  web: {image: 'bitnami/nginx:1.27', ports: ['80:80'], deploy: {replicas: 2}}\n";
-  const PullRequest request(service, service);
-  json report = json::parse(read_file("before.json"));
-  REQUIRE(report["application"]["only_if"].size() == 1);
-  report["application"]["only_if"] = json::array();
-  request.write("before.json", report.dump());
-  CHECK(PullRequest::compare().code == 1);
-  report.erase("workers");
-  request.write("before.json", report.dump());
-  CHECK(PullRequest::compare().code == 0);
+  CHECK(code_with("text", "other words") == 0);
+  CHECK(code_with("amount", 2) == 0);
+  CHECK(code_with("amount", 0) == 1);
+  CHECK(code_with("subject", json::array({"other"})) == 1);
+  CHECK(code_with("kind", "other") == 1);
 }
 
 TEST_CASE("fewer managers and fewer zones are worse") {
@@ -227,20 +176,19 @@ TEST_CASE("fewer managers and fewer zones are worse") {
   CHECK(PullRequest::compare().code == 1);
 }
 
-TEST_CASE("a report of 0.4.0 is compared as far as it goes") {
-  const auto write_old_report = [](const PullRequest& request) {
-    request.write("before.json", read_file(repository("tests/data/report_of_0.4.0.json")));
-  };
-  {
-    const PullRequest request(web(3), web(3));
-    write_old_report(request);
-    CHECK(PullRequest::compare().out == "Nothing changed, as far as a report of release 0.4.0 shows.\n");
+TEST_CASE("a report of a release with other checks is refused") {
+  const PullRequest request(web(3), web(3));
+  json other = json::parse(read_file("before.json"));
+  json without = other;
+  other["application"]["checks_revision"] = 1;
+  without["application"].erase("checks_revision");
+  for (const json& report : {other, without}) {
+    request.write("before.json", report.dump());
+    const Outcome refused = PullRequest::compare();
+    CHECK(refused.code == 2);
+    CHECK(refused.out.empty());
+    CHECK(has(refused.err, "Make it again with this release"));
   }
-  const PullRequest request(web(3), web(1) + kDatabase);
-  write_old_report(request);
-  const json changes = PullRequest::changes();
-  CHECK(changes.front() == R"(["db", "node", null, "may_stop", true])"_json);
-  CHECK(changes.back() == R"(["web", "zone", "works", "recovers", true])"_json);
 }
 
 TEST_CASE("a file that is not a report is refused with the cause, and one that Windows saved is read") {

@@ -1,1 +1,0 @@
-../../e739d366/files/fixable.yml

@@ -1,1 +1,0 @@
-../../63cef025/files/stack.yml

@@ -1,1 +1,0 @@
-../../82fd1103/files/site.yml
