@@ -115,14 +115,14 @@ class Damage(InProject):
 
     def test_what_cannot_be_compared_is_named(self):
         for name, named in [("stacks/site.yml", ": the stack site."),
-                            ("deploy.json", "node labels, the stack own and the stack site.")]:
+                            ("deploy.json", "node labels, the stack own, the stack shop and the stack site.")]:
             os.remove("plan/" + name)
             said = swarmplan("plan")
             self.assertIn(named, said)
             self.assertNotIn("+ s", said)
         for old, new in [('record": 1', 'record": 2'), ('"stacks": [', '"stacks": [7, '), ('"pools"', "<<<<<<<")]:
             edit("plan/deploy.json", old, new)
-            self.assertIn("node labels, the stack own and the stack site.", swarmplan("plan", "--force"))
+            self.assertIn("node labels, the stack own, the stack shop and the stack site.", swarmplan("plan", "--force"))
 
     def test_the_users_own_files_stop_the_plan(self):
         for name in ("deploy.json", ".gitattributes"):

@@ -82,7 +82,7 @@ TEST_CASE("an upgrade names what breaks in between and afterwards, and the relea
   CHECK(each(risky["mixed"]["findings"], "rule") == Names{"encrypted-network-on-engine"});
   CHECK(each(risky["after"]["findings"], "rule") == Names{"client-too-old-for-engine"});
   CHECK(std::ranges::count(each(risky["after"]["facts"], "name"), "few-open-files") == 1);
-  CHECK(risky["better"] == "29.2.1");
+  CHECK(risky["better"] == "29.9");
   const Json harmless = upgrade("27.5.1", "28.5.2")["upgrade"];
   CHECK(harmless["mixed"]["facts"].empty());
   CHECK(harmless["after"]["findings"].empty());

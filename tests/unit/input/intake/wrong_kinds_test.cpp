@@ -94,7 +94,7 @@ TEST_CASE_FIXTURE(Files, "the empty file of a command that failed is called empt
       const Outcome outcome = run(command);
       INFO(command[0], ": ", outcome.out, outcome.err);
       CHECK(contains(outcome.out + outcome.err, "nodes.txt:1:1: error: the file is empty"));
-      CHECK(outcome.code == (command[0] == "lint" ? 1 : 2));
+      CHECK(outcome.code == 2);
     }
 }
 
