@@ -114,15 +114,15 @@ class Damage(InProject):
         self.assertIn("fra-a-worker-2", read("plan/machines.auto.tfvars.json"))
 
     def test_what_cannot_be_compared_is_named(self):
-        for name, named in [("stacks/site.yml", ": the stack site."),
-                            ("deploy.json", "node labels, the stack own, the stack shop and the stack site.")]:
+        everything = "node labels, the stack own, the stack shop and the stack site."
+        for name, named in [("stacks/site.yml", ": the stack site."), ("deploy.json", everything)]:
             os.remove("plan/" + name)
             said = swarmplan("plan")
             self.assertIn(named, said)
             self.assertNotIn("+ s", said)
         for old, new in [('record": 1', 'record": 2'), ('"stacks": [', '"stacks": [7, '), ('"pools"', "<<<<<<<")]:
             edit("plan/deploy.json", old, new)
-            self.assertIn("node labels, the stack own, the stack shop and the stack site.", swarmplan("plan", "--force"))
+            self.assertIn(everything, swarmplan("plan", "--force"))
 
     def test_the_users_own_files_stop_the_plan(self):
         for name in ("deploy.json", ".gitattributes"):
