@@ -187,7 +187,7 @@ class Plans(unittest.TestCase):
                 wiki.write_text(wiki.read_text().replace("web:1.0", "web:1.1", 1))
                 words = swarmplan("plan", "--check", "--diff", code=1).stderr
                 self.assertRegex(words, r"~ service wiki_app:?\s+image: \S+/web:1.0 ->\s+\S+/web:1.1")
-                self.assertNotIn("Not compared with the last plan", words)
+                self.assertNotIn("not compared", words.lower())
 
 
 unittest.main(argv=sys.argv[:1] + sys.argv[2:])

@@ -9,9 +9,8 @@
 
 namespace planner::report {
 
-/// Rises with each release that corrects a verdict or checks for new kinds of conditions. Reports with different
-/// numbers are not compared, because they can differ although the files are the same.
-inline constexpr int kChecksRevision = 2;
+/// Rises if a key that `--against` reads is added or changes its meaning. Reports with different numbers are not compared.
+inline constexpr int kChecksRevision = 1;
 
 JsonText emit_report_json(const Report& report);
 

@@ -180,7 +180,7 @@ TEST_CASE("a report of a release with other checks is refused") {
   const PullRequest request(web(3), web(3));
   json other = json::parse(read_file("before.json"));
   json without = other;
-  other["application"]["checks_revision"] = 1;
+  other["application"]["checks_revision"] = 0;
   without["application"].erase("checks_revision");
   for (const json& report : {other, without}) {
     request.write("before.json", report.dump());
