@@ -108,7 +108,7 @@ ObjectsById get_tasks(Engine& engine, std::span<const std::string> paths) {
     if (bytes > kTaskBytesHeldWhole) shortened.add(std::exchange(whole, {}));
   };
   const auto end_list = [&](const HttpReply&) {
-    tasks.merge(objects_in(std::exchange(shortened, {}).finish().text + std::exchange(whole, {})));
+    tasks.merge(objects_in(std::exchange(shortened, {}).finish() + std::exchange(whole, {})));
   };
   get_existing(engine, paths, end_list, take_piece);
   return tasks;

@@ -55,11 +55,11 @@ FileWrite rewriting_of(const PlacedChange& change) {
   require_rewritable(file.path, *file.before);
   if (const std::optional<struct stat> info = look_at(change.place); info && !S_ISREG(info->st_mode))
     throw Error(ExitCode::machine, fmt::format("{}: is not a regular file. Nothing was written", file.path));
-  const planner::intake::SavedAs& saved = file.before->form.saved;
+  const planner::intake::Form& saved = file.before->form;
   return {.path = file.path,
-          .content = planner::intake::encode(file.text, saved),
+          .content = planner::intake::with_mark(file.text, saved),
           .replace = true,
-          .before = planner::intake::encode(file.before->text, saved)};
+          .before = planner::intake::with_mark(file.before->text, saved)};
 }
 
 /// New files come first, so that a killed run leaves no file that refers to a missing one.

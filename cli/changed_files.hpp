@@ -17,10 +17,10 @@ namespace cli {
 struct ChangedFile {
   /// The path is spelled as on the command line or in the spec (the TOML file that describes the Swarm).
   std::string path;
-  /// `before` holds the decoded text and the encoding of the file as it was read. Nullopt marks a new file, which must
+  /// `before` holds the text and the form of the file as it was read. Nullopt marks a new file, which must
   /// not exist yet.
   std::optional<planner::intake::Input> before;
-  /// The new content is decoded text. It is written in the encoding of `before`.
+  /// The new content gets a byte order mark if `before` had one.
   std::string text;
   /// If true, a new file gets the mode 600.
   bool secret = false;

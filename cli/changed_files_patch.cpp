@@ -18,17 +18,8 @@ planner::text::DiffFor reader_of_diff(const Streams& streams) {
   return streams.columns_out ? planner::text::DiffFor::people : planner::text::DiffFor::patch;
 }
 
-bool is_utf16(const ChangedFile& file) {
-  return file.before && file.before->form.saved.encoding != planner::intake::Encoding::utf8;
-}
-
-/// Encodes `text` as the file is saved, with two exceptions. UTF-16 stays decoded, because no program reads such a
-/// patch, and human readers get line feeds in place of lone carriage returns.
-std::string text_in_diff(const ChangedFile& file, const std::string& text, planner::text::DiffFor reader) {
-  if (!file.before || is_utf16(file)) return text;
-  planner::intake::SavedAs saved = file.before->form.saved;
-  if (reader == planner::text::DiffFor::people) saved.lone_returns = false;
-  return planner::intake::encode(text, saved);
+std::string text_in_diff(const ChangedFile& file, const std::string& text) {
+  return file.before ? planner::intake::with_mark(text, file.before->form) : text;
 }
 
 /// Quotes the name as in C if it could be misread. A plain name with a space gets a trailing tab, because `patch` would
@@ -84,9 +75,6 @@ void tell_limits_of_patch(const ChangedFile& file, const std::filesystem::path& 
          file.path);
   if (!lost.empty())
     tell(streams, "note: {} cannot be changed, because {}.\n", file.path, lost);
-  else if (is_utf16(file))
-    tell(streams, "note: {} is saved as UTF-16, so git apply refuses this patch. Use --fix, or save it as UTF-8.\n",
-         file.path);
   if (file.before) return;
   if (file.text.empty())
     tell(streams, "note: This patch cannot create an empty file. Create {} yourself.\n", file.path);
@@ -103,8 +91,8 @@ void print_patch(std::span<const ChangedFile> files, Streams& streams) {
     const ChangedFile& file = *change.file;
     const std::filesystem::path name = change.place.lexically_relative(here);
     const std::string hunks =
-        planner::text::diff_hunks(text_in_diff(file, file.before ? file.before->text : "", reader),
-                                  text_in_diff(file, file.text, reader), reader);
+        planner::text::diff_hunks(text_in_diff(file, file.before ? file.before->text : ""),
+                                  text_in_diff(file, file.text), reader);
     if (!hunks.empty()) print(streams, patch_header(file, name, here, reader) + hunks, Look::diff);
     tell_limits_of_patch(file, name, here, streams);
   }
@@ -113,8 +101,8 @@ void print_patch(std::span<const ChangedFile> files, Streams& streams) {
 void print_diff(const ChangedFile& file, Streams& streams) {
   const planner::text::DiffFor reader = reader_of_diff(streams);
   print(streams,
-        planner::text::unified_diff(text_in_diff(file, file.before->text, reader),
-                                    text_in_diff(file, file.text, reader), file.path, reader),
+        planner::text::unified_diff(text_in_diff(file, file.before->text),
+                                    text_in_diff(file, file.text), file.path, reader),
         Look::diff);
 }
 

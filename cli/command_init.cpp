@@ -193,6 +193,13 @@ void require_known_files(const planner::lint::FoundStacks& found, const std::str
                 start.line->place(), start.line->files.front()));
 }
 
+void require_utf8_files(const planner::init::Project& project, const std::filesystem::path& folder) {
+  std::vector<std::string> files = project.compose_files;
+  for (const planner::lint::StackFiles& stack : project.found.stacks)
+    files.insert(files.end(), stack.files.begin(), stack.files.end());
+  for (const std::string& file : files) refuse_other_encoding((folder / file).string(), project.inputs.read(file));
+}
+
 /// `init -f` writes one stack, so one of several is changed by hand.
 void tell_alternatives(const std::vector<planner::init::Alternative>& alternatives, const std::string& path,
                        const InitArguments& arguments, Streams& streams) {
@@ -244,6 +251,7 @@ ExitCode init_spec(const InitArguments& arguments, Streams& streams) {
   }
   planner::init::Project project = project_in(folder, arguments, read, swarm.cluster ? &swarm : nullptr);
   require_known_files(project.found, path, arguments, streams);
+  require_utf8_files(project, folder);
   if (!arguments.from.empty()) project.host = host_of(arguments.from, project, folder);
   const planner::init::FirstSpec spec = planner::init::first_spec(std::move(project));
   if (path == "-") {
@@ -328,7 +336,11 @@ ExitCode init_recipe(const InitArguments& arguments, Streams& streams) {
   planner::text::Sources env_files;
   const ComposeFiles found = arguments.in.empty() ? compose_files_in("") : ComposeFiles();
   planner::pipeline::RecipeRequest order = order_of(arguments, found, streams);
-  order.read = input_files(env_files).read;
+  order.read = [read = input_files(env_files).read](const std::string& path) {
+    planner::model::FileReading file = read(path);
+    refuse_other_encoding(path, file);
+    return file;
+  };
   const bool is_guess = found.names.size() == 1 && !found.has_standard_name;
   const planner::pipeline::PreparedRecipe ordered =
       is_guess ? order_despite_guess(order, streams) : planner::pipeline::prepare_recipe(order);

@@ -30,6 +30,7 @@
 #include "planner/commands/lint/lint.hpp"
 #include "planner/commands/lint/lint_settings.hpp"
 #include "planner/commands/lint/spec_family.hpp"
+#include "planner/input/intake/encoding.hpp"
 #include "planner/input/intake/file_kind.hpp"
 #include "planner/output/reference/starter_spec.hpp"
 
@@ -46,7 +47,7 @@ bool is_large_and_foreign(const std::string& file) {
   if (fs::file_size(file, failed) <= kLargestInput || failed) return false;
   std::string start(kStart, '\0');
   return std::ifstream(file, std::ios::binary).read(start.data(), kStart) &&
-         !planner::lint::begins_like_input(file, planner::intake::take_in(start, file).text);
+         !planner::lint::begins_like_input(file, planner::intake::take_in(planner::intake::for_search(start)).text);
 }
 
 struct Reading {
@@ -163,7 +164,7 @@ struct Reading {
     std::erase_if(input.order,
                   [&](const std::string& name) { return found_specs.contains(name) && is_excluded(name); });
     for (const SkippedPath& file : std::exchange(unreadable_found, {}))
-      if (!is_excluded(file.path)) complain(Error(ExitCode::bad_input, file.why));
+      if (!is_excluded(file.path)) complain(Error(ExitCode::bad_input, Message("{}", Lines{file.why})));
   }
   /// For specs that name a file which is judged by itself too.
   TextsByPath texts() const {
@@ -182,7 +183,7 @@ struct Reading {
     const FilesInFolder found = find_files(path);
     input.unread.insert(input.unread.end(), found.beside.begin(), found.beside.end());
     for (const SkippedPath& file : found.unreadable)
-      unreadable_found.push_back({file.path, fmt::format("{}: {}", file.path, file.why)});
+      unreadable_found.push_back({file.path, Message("{}: {}", file.path, file.why).text()});
     for (const SkippedPath& file : found.left) leave_alone(file.path, file.why);
     for (const std::string& file : found.files) {
       if (std::ranges::find(input.order, file) != input.order.end()) continue;

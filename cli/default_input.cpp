@@ -1,17 +1,19 @@
 #include "cli/default_input.hpp"
 
 #include <algorithm>
-#include <sstream>
 #include <system_error>
 #include <variant>
 
 #include "cli/console/colours.hpp"
 #include "cli/console/error.hpp"
+#include "cli/input.hpp"
 #include "cli/input_text.hpp"
 #include "cli/stacks_in_folder.hpp"
 #include "planner/base/text/shell_word.hpp"
+#include "planner/base/text/sources.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/pipeline/start_project.hpp"
+#include "planner/input/intake/encoding.hpp"
 #include "planner/input/stackfile/moved_service.hpp"
 
 namespace cli {
@@ -56,9 +58,8 @@ bool is_file_at(const std::filesystem::path& path) {
 }
 
 std::string text_if_readable(const std::filesystem::path& path) {
-  std::istringstream no_input;
   try {
-    return open_input(path.string(), no_input).text;
+    return planner::intake::take_in(planner::intake::for_search(read_file(path, planner::text::kLargestInput))).text;
   } catch (const Error&) {  // A command that needs the file reports why it cannot be read.
     return "";
   }

@@ -15,8 +15,8 @@ namespace cli {
 /// Returns true if the path leads to a regular file.
 bool is_file_at(const std::filesystem::path& path);
 
-/// Returns the text of a file, or an empty string if the file cannot be read. It is meant for files that the user has
-/// not named.
+/// Returns the text of a file, or an empty string if the file cannot be read. It only serves to find the files that
+/// the user has not named: of a file that is not UTF-8, it returns the ASCII characters.
 std::string text_if_readable(const std::filesystem::path& path);
 
 /// ComposeFiles lists the candidates for the compose file of a folder.

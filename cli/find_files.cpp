@@ -20,6 +20,7 @@
 #include "planner/base/text/word_list.hpp"
 #include "planner/commands/lint/incomplete_files.hpp"
 #include "planner/commands/pipeline/start_project.hpp"
+#include "planner/input/intake/encoding.hpp"
 #include "planner/input/intake/take_in.hpp"
 #include "planner/input/live/docker_output.hpp"
 
@@ -54,7 +55,7 @@ bool is_saved_table(const fs::directory_entry& entry) {
   std::string start(kStart, '\0');
   std::ifstream file(entry.path(), std::ios::binary);
   start.resize(static_cast<std::size_t>(file.read(start.data(), kStart).gcount()));
-  return planner::live::begins_with_table(planner::intake::take_in(start, entry.path().string()).text);
+  return planner::live::begins_with_table(planner::intake::take_in(planner::intake::for_search(start)).text);
 }
 
 bool may_have_commands(const fs::path& path) {

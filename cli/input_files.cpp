@@ -14,6 +14,7 @@
 #include "planner/base/text/visible_text.hpp"
 #include "planner/commands/lint/found_files.hpp"
 #include "planner/input/compose/given_variables.hpp"
+#include "planner/input/intake/encoding.hpp"
 
 namespace cli {
 namespace {
@@ -69,7 +70,11 @@ planner::model::FileReading reading_of(const std::string& path) {
   if (absent && path.ends_with(".env")) return {.text = std::nullopt, .why = "there is no such file", .absent = true};
   try {
     std::string bytes = read_file(path, planner::text::kLargestInput);
-    planner::model::FileReading reading{planner::intake::take_in(bytes, path).text, {}};
+    planner::model::FileReading reading{planner::intake::take_in(bytes).text, {}};
+    if (const auto refusal = planner::intake::refuse_encoding(bytes, path)) {
+      reading.why = std::string(refusal->message);
+      reading.fix = refusal->help;
+    }
     if (*reading.text != bytes) reading.saved = std::move(bytes);
     reading.is_executable = (std::filesystem::status(path, failed).permissions() &
                              std::filesystem::perms::owner_exec) != std::filesystem::perms::none;
@@ -168,6 +173,11 @@ void refuse_link_out(const std::string& path, const std::string& root) {
                                              path, outside(bounds)));
 }
 
+void refuse_other_encoding(const std::string& path, const planner::model::FileReading& file) {
+  if (file.text && !file.why.empty())
+    throw Error(ExitCode::bad_input, Message("{}: {}\n  fix: {}", path, file.why, Lines{file.fix}));
+}
+
 planner::model::InputFiles input_files(planner::text::Sources& read, const VariableArguments& arguments,
                                        const planner::model::PlaceLabels& places, const Bounds& bounds,
                                        const TextsByPath& known) {
@@ -194,7 +204,7 @@ planner::model::InputFiles input_files(planner::text::Sources& read, const Varia
     result.env_files.push_back({file, text});
     if (wrong.empty()) continue;
     require_kind(file, text, planner::intake::Wanted::variables, "--env-file");
-    throw Error(ExitCode::bad_input, file + ": " + wrong + (wrong.ends_with("UTF-8") ? "; save it as UTF-8" : ""));
+    throw Error(ExitCode::bad_input, file + ": " + wrong);
   }
   result.variables = std::move(values.known);
   result.lacks_values = !values.unresolved.empty();

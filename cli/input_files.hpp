@@ -35,6 +35,9 @@ void refuse_link_out(const std::string& path, const std::string& root);
 /// beside the link's target. This function then returns the real path of the spec, and otherwise `spec`.
 std::string spec_behind_link(const std::string& spec);
 
+/// Throws Error with exit code 2 if the file was read, and is not UTF-8.
+void refuse_other_encoding(const std::string& path, const planner::model::FileReading& file);
+
 /// Texts by the real paths of their files.
 using TextsByPath = std::map<std::filesystem::path, std::string_view>;
 

@@ -1,4 +1,4 @@
-// This file passes the bytes that cli/input reads to the decoding steps of planner::intake.
+// This file passes the bytes that cli/input reads to planner::intake.
 #include "cli/input_text.hpp"
 
 #include <optional>
@@ -9,6 +9,7 @@
 #include "cli/console/error.hpp"
 #include "cli/input.hpp"
 #include "cli/one_file.hpp"
+#include "planner/input/intake/encoding.hpp"
 #include "planner/input/intake/large_dump.hpp"
 #include "planner/input/live/dump_files.hpp"
 
@@ -37,7 +38,14 @@ void add_pieces(const std::string& name, std::string_view bytes, planner::intake
 
 [[noreturn]] void refuse_input(const planner::text::Finding& finding) {
   throw Error(ExitCode::bad_input, Message("{}:{}:{}: {} [{}]\n  fix: {}", finding.file, finding.where.line,
-                                           finding.where.column, finding.message, finding.rule, finding.help));
+                                           finding.where.column, finding.message, finding.rule, Lines{finding.help}));
+}
+
+void require_utf8(const std::string& name, std::string_view bytes) {
+  if (auto refusal = planner::intake::refuse_encoding(bytes, shown_name(own_descriptor(name) ? "-" : name))) {
+    refusal->file = shown_name(name);
+    refuse_input(*refusal);
+  }
 }
 
 /// Checks one file of a dump. After joining, an unterminated JSON value would swallow the next file.
@@ -48,21 +56,25 @@ void require_part(const std::string& name, std::string_view text) {
 
 }  // namespace
 
-Input open_input(const std::string& name, std::istream& in, Latin1 latin1) {
+Input open_input(const std::string& name, std::istream& in) {
   std::optional<planner::intake::LargeDump> large;
   std::string_view refusal = kLargeDump;
   std::string bytes = read_input(name, in, planner::text::kLargestInput, [&](std::string& so_far) {
-    if (!large && so_far.size() > planner::text::kLargestInput && planner::intake::begins_like_dump(so_far)) {
-      large.emplace();
+    if (!large && so_far.size() > planner::text::kLargestInput) {
+      require_utf8(name, std::string_view(so_far).substr(0, so_far.rfind('\n') + 1));  // It may end inside a character.
+      if (planner::intake::begins_like_dump(so_far)) large.emplace();
       if (begins_like_report(so_far)) refusal = kLargeReport;
     }
     if (!large || so_far.size() < kPieceOfDump) return;
     add_pieces(name, so_far, *large, refusal);
     so_far.clear();
   });
-  if (!large) return planner::intake::take_in(std::move(bytes), name, latin1);
-  add_pieces(name, std::exchange(bytes, {}), *large, refusal);
-  return planner::intake::take_in_text(large->finish(), name);
+  if (large) {
+    add_pieces(name, std::exchange(bytes, {}), *large, refusal);
+    bytes = large->finish();
+  }
+  require_utf8(name, bytes);
+  return planner::intake::take_in(std::move(bytes));
 }
 
 void tell_notes(const std::string& name, const planner::intake::Form& form, Streams& streams) {
@@ -70,8 +82,8 @@ void tell_notes(const std::string& name, const planner::intake::Form& form, Stre
     tell(streams, "note: {}: {}\n", shown_name(name), note);
 }
 
-std::string read_text(const std::string& name, Streams& streams, Latin1 latin1) {
-  Input input = open_input(name, streams.in, latin1);
+std::string read_text(const std::string& name, Streams& streams) {
+  Input input = open_input(name, streams.in);
   tell_notes(name, input.form, streams);
   return std::move(input.text);
 }
@@ -116,8 +128,7 @@ void require_rewritable(const std::string& path, const Input& before) {
 
 void rewrite_text(const std::string& path, const Input& before, const std::string& text) {
   require_rewritable(path, before);
-  rewrite_file(path, planner::intake::encode(before.text, before.form.saved),
-               planner::intake::encode(text, before.form.saved));
+  rewrite_file(path, planner::intake::with_mark(before.text, before.form), planner::intake::with_mark(text, before.form));
 }
 
 }  // namespace cli

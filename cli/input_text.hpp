@@ -1,8 +1,7 @@
 #pragma once
-// This file reads the user's input files as UTF-8 text, and writes a changed text back in the file's original encoding.
-// The module planner::intake does the decoding. An input is, for example, a stack file, a spec (the TOML file that
-// describes a Swarm) or a dump (saved output of Docker about a running Swarm). `streams` has the command's standard
-// input, output and error.
+// This file reads the user's input files as UTF-8 text, which the module planner::intake cleans. An input is, for
+// example, a stack file, a spec (the TOML file that describes a Swarm) or a dump (saved output of Docker about a
+// running Swarm). `streams` has the command's standard input, output and error.
 #include <iosfwd>
 #include <string>
 #include <string_view>
@@ -14,27 +13,25 @@
 
 namespace cli {
 
-/// An Input holds the decoded text of a file and its Form, which records how the file is saved.
+/// An Input holds the cleaned text of a file and its Form, which records how the file is saved.
 using planner::intake::Input;
-using planner::intake::Latin1;
 
-/// Reads and decodes a file, or standard input for "-". A large dump is read in pieces. `latin1` says whether bytes
-/// that are not UTF-8 are kept (`keep`) or read as Windows-1252 (`guess`). Throws Error with exit code 2 if the input
-/// is unreadable or too large.
-Input open_input(const std::string& name, std::istream& in, Latin1 latin1 = Latin1::keep);
+/// Reads and cleans a file, or standard input for "-". A large dump is read in pieces. Throws Error with exit code 2 if
+/// the input is unreadable, too large or not UTF-8.
+Input open_input(const std::string& name, std::istream& in);
 
-/// Prints a note on the lines that decoding skipped and on an encoding that it guessed. `form` records both.
+/// Prints a note on the lines that cleaning skipped, which `form` records.
 void tell_notes(const std::string& name, const planner::intake::Form& form, Streams& streams);
 
 /// Calls open_input and tell_notes, and returns the text.
-std::string read_text(const std::string& name, Streams& streams, Latin1 latin1 = Latin1::keep);
+std::string read_text(const std::string& name, Streams& streams);
 
 /// Reads the file `name`. If a dump is split over several files, `name` is the first and `parts` names the others, and
 /// their texts are joined. Throws Error with exit code 2 if there are several files and one of them is not part of a
 /// dump.
 std::string read_with_parts(const std::string& name, const std::vector<std::string>& parts, Streams& streams);
 
-/// NamedInput holds the name and the decoded text of a file.
+/// NamedInput holds the name and the cleaned text of a file.
 struct NamedInput {
   std::string name, text;
 };
@@ -47,10 +44,10 @@ std::string join_parts(std::vector<NamedInput> parts);
 /// file, for the message.
 void require_kind(const std::string& name, std::string_view text, planner::intake::Wanted wanted, std::string_view who);
 
-/// Throws Error with exit code 2 if rewriting the file would lose content, such as lines that decoding skipped.
+/// Throws Error with exit code 2 if rewriting the file would lose content, such as lines that cleaning skipped.
 void require_rewritable(const std::string& path, const Input& before);
 
-/// Replaces the file, which was read as `before`, and keeps its encoding. Throws Error with exit code 2 if
+/// Replaces the file, which was read as `before`, and keeps its mark. Throws Error with exit code 2 if
 /// require_rewritable refuses the file, and with exit code 3 if the file cannot be written.
 void rewrite_text(const std::string& path, const Input& before, const std::string& text);
 

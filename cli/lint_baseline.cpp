@@ -13,7 +13,6 @@
 #include "cli/input_text.hpp"
 #include "cli/lint_steps.hpp"
 #include "cli/one_file.hpp"
-#include "planner/base/text/text_position.hpp"
 #include "planner/base/text/wording.hpp"
 
 namespace cli {
@@ -59,9 +58,6 @@ planner::lint::Compared apply_baseline(const std::string& file, const LintRun& r
     throw Error(ExitCode::bad_input,
                 fmt::format("{}:{}: is not a line of a baseline: rule, file, subject, separated by tabs", file, line));
   }
-  if (const auto at = planner::text::first_byte_not_utf8(baseline))
-    throw Error(ExitCode::bad_input, fmt::format("{}:{}: is not UTF-8; save the baseline as UTF-8", file,
-                                                 planner::text::line_of(baseline, *at)));
   const fs::path from = folder_of(file);
   std::vector<std::string> folders;
   for (const std::string& folder : run.folders) {

@@ -127,11 +127,11 @@ Fixes find_fixes(const planner::text::Sources& sources, planner::lint::Linted li
                  const planner::lint::MendOptions& options, const std::set<std::string>& merged,
                  const LintFunction& judge);
 
-/// Forms maps the name of each file that was read to how it is saved, such as its encoding and line endings.
+/// Forms maps the name of each file that was read to how it is saved, such as its mark and line endings.
 using Forms = std::map<std::string, planner::intake::Form>;
 
 /// Removes from `fixes` the files that cannot be written back faithfully, and tells the user. These files have colour
-/// codes, bytes that were read as Windows-1252, or skipped text around their content, such as a shell prompt.
+/// codes, or skipped text around their content, such as a shell prompt.
 void drop_unrewritable_files(Fixes& fixes, const Forms& forms, Streams& streams);
 
 /// Changes all files or none. Throws Error with exit code 3 if one cannot be written. Unless `quiet` is set, tells the

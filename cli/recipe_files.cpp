@@ -26,6 +26,7 @@ std::vector<planner::model::GivenStack> read_recipe_files(std::vector<planner::m
     planner::text::Sources read;
     planner::model::FileReading file = input_files(read, {}, {}, bounds).read(moved.file);
     if (!file.text) refuse_without(moved, file.why);
+    refuse_other_encoding(moved.file, file);
     recipes.push_back({moved.file, std::move(*file.text), named.front().stack});
   }
   if (recipes.empty()) return {};

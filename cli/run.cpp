@@ -66,7 +66,7 @@ template <class Command>
 Command with_table(Command command, Streams& streams) {
   if constexpr (requires { command.places; }) {
     if (command.places.file.empty()) return command;
-    command.places.table = read_text(command.places.file, streams, Latin1::guess);
+    command.places.table = read_text(command.places.file, streams);
     if (planner::live::is_spec_of_places(command.places.file)) {
       require_kind(command.places.file, command.places.table, planner::intake::Wanted::spec, "--places");
       return command;

@@ -1,6 +1,6 @@
 #pragma once
 // These functions produce the variants of a text that result from saving it with another encoding or line ending, or
-// from copying it out of a terminal or a web page. Tests use them to check that swarmplan reads all variants alike.
+// from copying it out of a terminal or a web page. Tests check that swarmplan reads them alike, or refuses them.
 #include <iconv.h>
 
 #include <cassert>
@@ -9,7 +9,7 @@
 
 namespace cli::test {
 
-/// Converts UTF-8 to `encoding` with the C library, so that swarmplan's decoder is not tested against itself.
+/// Converts UTF-8 to `encoding` with the C library.
 inline std::string converted(std::string text, const char* encoding) {
   std::string bytes(4 * text.size(), '\0');
   char *from = text.data(), *to = bytes.data();
@@ -32,24 +32,22 @@ inline std::string with_ends(const std::string& text, const std::string& end) {
 /// Maps the name of each variant to its bytes.
 using SavedForms = std::map<std::string, std::string>;
 
-/// Returns the variants that Docker accepts as a stack file: UTF-8, and UTF-16 with a byte order mark (BOM).
-inline SavedForms marked_forms(const std::string& text) {
+/// Returns the variants in UTF-8, with or without a byte order mark (BOM).
+inline SavedForms utf8_forms(const std::string& text) {
   const std::string mark = "\xEF\xBB\xBF", windows = with_ends(text, "\r\n");
-  return {{"plain", text},
-          {"CRLF", windows},
-          {"CR", with_ends(text, "\r")},
-          {"BOM", mark + text},
-          {"BOM and CRLF", mark + windows},
-          {"UTF-16LE and CRLF", converted(mark + windows, "UTF-16LE")},
-          {"UTF-16BE", converted(mark + text, "UTF-16BE")}};
+  return {{"plain", text}, {"CRLF", windows}, {"BOM", mark + text}, {"BOM and CRLF", mark + windows}};
 }
 
-/// Returns the variants of `marked_forms`, plus UTF-16 without a BOM.
-inline SavedForms encoded_forms(const std::string& text) {
-  SavedForms forms = marked_forms(text);
-  forms["UTF-16LE without BOM"] = converted(text, "UTF-16LE");
-  forms["UTF-16BE without BOM"] = converted(with_ends(text, "\r\n"), "UTF-16BE");
-  return forms;
+/// Returns the variants that swarmplan refuses. The text must have a letter such as ü, and none beyond Windows-1252.
+inline SavedForms refused_forms(const std::string& text) {
+  const std::string mark = "\xEF\xBB\xBF", windows = with_ends(text, "\r\n");
+  return {{"CR", with_ends(text, "\r")},
+          {"Windows-1252", converted(windows, "CP1252")},
+          {"UTF-16LE and CRLF", converted(mark + windows, "UTF-16LE")},
+          {"UTF-16BE", converted(mark + text, "UTF-16BE")},
+          {"UTF-16LE without BOM", converted(text, "UTF-16LE")},
+          {"UTF-16BE without BOM", converted(windows, "UTF-16BE")},
+          {"UTF-32LE", converted(mark + text, "UTF-32LE")}};
 }
 
 /// Returns variants with the clutter of a copy and paste, such as Markdown fences, shell prompts and colour codes.
@@ -63,12 +61,12 @@ inline SavedForms pasted_forms(const std::string& text) {
           {"ssh -t", with_ends("[sudo] password for me: \n" + text + "Connection to m1 closed.\n", "\r\n")},
           {"warning", "WARNING: Error loading config file: permission denied\n" + text},
           {"Ansible", "m1 | CHANGED | rc=0 >>\n" + text},
-          {"PowerShell", converted("\xEF\xBB\xBFPS C:\\ops> type file\n" + text + "PS C:\\ops>\n", "UTF-16LE")},
+          {"PowerShell", "\xEF\xBB\xBFPS C:\\ops> type file\n" + text + "PS C:\\ops>\n"},
           {"colours", "\x1b]0;me@m1\a\x1b[1;32mme@m1\x1b[0m:~$ cat file\n" + with_ends(text, "\x1b[0m\n")}};
 }
 
 inline SavedForms all_forms(const std::string& text) {
-  SavedForms forms = encoded_forms(text);
+  SavedForms forms = utf8_forms(text);
   forms.merge(pasted_forms(text));
   return forms;
 }

@@ -202,8 +202,6 @@ EnvFile read_env_file(std::string_view text) {
 
 EnvFile read_raw_env_file(std::string_view text) {
   EnvFile file;
-  if (text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF"))
-    return {{}, EnvTrouble{1, "is UTF-16, not UTF-8", true}};
   text = without_mark(text);
   for (int number = 1; !text.empty(); ++number) {
     std::string_view line = text.substr(0, text.find('\n'));

@@ -37,8 +37,9 @@ std::set<std::string> env_files_of(const std::string& script, const std::string&
 }  // namespace
 
 std::string env_file_line(const std::string& path, const model::FileLookup& read) {
-  const std::optional<std::string> values = read(path).text;
-  if (!values || docker::read_env_file(*values).trouble) return "";
+  const model::FileReading values = read(path);
+  // A file that is not UTF-8 is listed, so that every command says how to convert it.
+  if (!values.text || (values.why.empty() && docker::read_env_file(*values.text).trouble)) return "";
   return fmt::format("env_file = {}\n", file_edits::toml_texts({path}).front());
 }
 

@@ -88,6 +88,11 @@ Profiles find_profiles(Conversion& conversion) {
   Profiles profiles{.file = conversion.dot_env()};
   const model::FileReading reading = conversion.read_env(profiles.file);
   if (!reading.text) return profiles;
+  if (!reading.why.empty())
+    conversion.errors.push_back({.rule = "invalid-syntax",
+                                 .message = fmt::format("{} may choose profiles, but {}", profiles.file, reading.why),
+                                 .file = conversion.source.files.back(),
+                                 .help = reading.fix});
   for (const docker::EnvLine& line : docker::read_env_file(*reading.text).lines)
     if (line.name == kProfilesVariable && line.value) profiles.names = profiles_in(*line.value);
   return profiles;

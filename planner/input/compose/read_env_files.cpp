@@ -203,7 +203,9 @@ void EnvFiles::add(const yaml::YamlValue& file) {
   const model::FileReading reading = conversion_.read_env(shown);
   const bool required = docker::docker_boolean(text_of("required")) != false;
   if (reading.text) conversion_.outside.env_files.insert(from_spec);
-  if (reading.text)  // only Compose's reader refuses NUL bytes
+  if (reading.text && !reading.why.empty())
+    conversion_.error(file, path_, fmt::format("{} cannot be read: {}", shown, reading.why), reading.fix);
+  else if (reading.text)  // only Compose's reader refuses NUL bytes
     add_lines(file, name,
               (format == "raw" || conversion_.as_written) && reading.text->find('\0') == std::string::npos
                   ? docker::read_raw_env_file(*reading.text)

@@ -54,9 +54,9 @@ std::optional<yaml::YamlValue> read_file(Conversion& conversion, const model::Co
   const std::string& shown = conversion.source.files[static_cast<std::size_t>(index)];
   const model::FileReading reading = conversion.read(shown);
   conversion.texts.push_back(reading.text.value_or(""));
-  if (!reading.text) {
+  if (!reading.text || !reading.why.empty()) {
     conversion.errors.push_back(
-        {.rule = "missing-file",
+        {.rule = reading.text ? "invalid-syntax" : "missing-file",
          .message = fmt::format("{}: {} cannot be read: {}", conversion.key_of_files, shown, reading.why),
          .file = std::string(spec),
          .where = file.where,

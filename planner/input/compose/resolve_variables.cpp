@@ -24,8 +24,9 @@ void read_files_of_spec(Conversion& conversion, const model::StackSource& stack,
       input.lacks_env_file = true;
       continue;
     }
-    const std::string why =
-        reading.text ? add_variables(*reading.text, values, winning, shown, input.lacks_env_file) : reading.why;
+    const std::string why = reading.text && reading.why.empty()
+                                ? add_variables(*reading.text, values, winning, shown, input.lacks_env_file)
+                                : reading.why;
     if (why.empty()) continue;
     conversion.errors.push_back(
         {.rule = reading.text ? "invalid-value" : "missing-file",

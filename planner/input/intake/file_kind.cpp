@@ -47,10 +47,10 @@ constexpr Content kStack{"a stack file",
 constexpr Content kDump{"a snapshot of a running Swarm",
                         "swarmplan report {0} judges it, and swarmplan import {0} makes a spec of it", Wanted::dump};
 
-std::optional<Content> content_of(std::string_view file, std::string_view text) {
+std::optional<Content> content_of(std::string_view text) {
   if (std::optional<Content> both = stack_beside_table(text)) return both;
   if (is_docker_text(text)) return kDump;
-  if (std::optional<Content> other = other_content(file, text)) return other;
+  if (std::optional<Content> other = other_content(text)) return other;
   if (holds_json(text)) return kDump;
   const std::string_view first = first_statement(text);
   if (is_yaml(first))
@@ -123,7 +123,7 @@ std::optional<text::Finding> syntax_error_of_dump(std::string_view text, std::st
 
 std::optional<text::Finding> refuse_kind(std::string_view text, std::string_view file, Wanted wanted,
                                          std::string_view who) {
-  const std::optional<Content> content = content_of(file, text);
+  const std::optional<Content> content = content_of(text);
   if (!content || content->taken_as == wanted) return std::nullopt;
   if (wanted == Wanted::layout && (content->taken_as == Wanted::spec || content->taken_as == Wanted::dump))
     return std::nullopt;

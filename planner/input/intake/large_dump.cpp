@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/byte_order_mark.hpp"
 #include "planner/base/text/size_limits.hpp"
 #include "planner/base/text/sources.hpp"
 #include "planner/base/text/text_position.hpp"
@@ -96,15 +97,15 @@ std::size_t columns_of(std::string_view text) { return static_cast<std::size_t>(
 void LargeDump::append_text(std::string_view text) {
   const auto lines = static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
   if (text.substr(0, text.find('\n')).find_first_not_of(", ]\r") != std::string_view::npos)
-    kept_.text.append(std::min(std::exchange(columns_owed_, 0), text::kLargestDump), ' ');
+    kept_.append(std::min(std::exchange(columns_owed_, 0), text::kLargestDump), ' ');
   if (lines > 0) columns_owed_ = 0;
   lines_ += lines;
-  kept_.text += text;
+  kept_ += text;
 }
 
 void LargeDump::append_task(std::string_view whole, std::string_view shortened) {
   const auto lines = static_cast<std::size_t>(std::count(whole.begin(), whole.end(), '\n'));
-  kept_.text.append(shortened).append(lines, '\n');
+  kept_.append(shortened).append(lines, '\n');
   lines_ += lines;
   columns_owed_ = lines > 0 ? columns_of(whole.substr(whole.rfind('\n') + 1))
                             : columns_owed_ + columns_of(whole) - columns_of(shortened);
@@ -112,7 +113,7 @@ void LargeDump::append_task(std::string_view whole, std::string_view shortened) 
 
 void LargeDump::scan() {
   std::string_view rest = unscanned_;
-  while (!rest.empty() && kept_.text.size() <= text::kLargestDump) {
+  while (!rest.empty() && kept_.size() <= text::kLargestDump) {
     const std::size_t begin = std::min(rest.find('{'), rest.size());
     append_text(rest.substr(0, begin));
     rest.remove_prefix(begin);
@@ -130,25 +131,21 @@ void LargeDump::scan() {
 }
 
 bool LargeDump::add(std::string_view bytes) {
-  const bool first = bytes_ == 0;
   bytes_ += bytes.size();
-  if (first) kept_.form.saved = encoding_of(bytes);
-  undecoded_ += bytes.substr(first ? mark_bytes(kept_.form.saved) : 0);
-  undecoded_.erase(0, decode_piece(undecoded_, kept_.form.saved.encoding, unscanned_));
+  unscanned_ += bytes;
   scan();
-  return kept_.text.size() <= text::kLargestDump && lines_ <= text::kMostDumpLines &&
+  return kept_.size() <= text::kLargestDump && lines_ <= text::kMostDumpLines &&
          unscanned_.size() <= text::kLargestInput && bytes_ <= kMostBytesStreamed;
 }
 
-Input LargeDump::finish() {
-  append_text(unscanned_ + undecoded_);
-  kept_.text.shrink_to_fit();
+std::string LargeDump::finish() {
+  append_text(unscanned_);
+  kept_.shrink_to_fit();
   return std::move(kept_);
 }
 
 bool begins_like_dump(std::string_view bytes) {
-  SavedAs saved;
-  return holds_json(decode(std::string(bytes.substr(0, 1 << 16)), saved));
+  return holds_json(text::without_byte_order_mark(bytes.substr(0, 1 << 16)));
 }
 
 }  // namespace planner::intake

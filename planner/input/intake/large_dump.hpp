@@ -5,28 +5,24 @@
 #include <string>
 #include <string_view>
 
-#include "planner/input/intake/take_in.hpp"
-
 namespace planner::intake {
 
 /// Builds the shrunken text. Everything but the tasks keeps its text, line and column, so error positions stay right.
 class LargeDump {
  public:
-  /// Takes the next bytes of the file; the first piece shows the encoding. Returns false once a size limit is exceeded,
-  /// such as 4 GiB of input or text::kLargestDump bytes of shrunken text.
+  /// Takes the next bytes of the file. Returns false once a size limit is exceeded, such as 4 GiB of input or
+  /// text::kLargestDump bytes of shrunken text.
   bool add(std::string_view bytes);
 
-  /// Returns the shrunken text as UTF-8, together with the file's original encoding. The caller passes this Input to
-  /// take_in_text(), which removes terminal colours and shell prompts.
-  Input finish();
+  /// Returns the shrunken text. It still has the file's byte order mark, terminal colours and shell prompts.
+  std::string finish();
 
  private:
   void append_text(std::string_view text);
   void append_task(std::string_view whole, std::string_view shortened);
   void scan();
 
-  Input kept_;
-  std::string undecoded_, unscanned_;
+  std::string kept_, unscanned_;
   std::size_t bytes_ = 0, lines_ = 0;
   /// Shrinking tasks has removed this many columns from the current line. Spaces restore them before other content.
   std::size_t columns_owed_ = 0;

@@ -1,4 +1,4 @@
-// Binary files are known by their first bytes, JSON by its first keys, and other texts by their first statements.
+// JSON is known by its first keys, and other texts by their first statements.
 #include "planner/input/intake/other_kinds.hpp"
 
 #include <algorithm>
@@ -6,7 +6,6 @@
 #include <string>
 #include <vector>
 
-#include "planner/base/text/ascii.hpp"
 #include "planner/input/intake/line_kinds.hpp"
 #include "planner/input/live/docker_output.hpp"
 
@@ -19,45 +18,14 @@ using Statements = std::vector<std::string_view>;
 
 constexpr std::size_t kBytesLookedAt = 1 << 16, kStatementsLookedAt = 200, kStartOfSchema = 200;
 
-constexpr std::string_view kFromSwarm =
-    "no command reads it; swarmplan init writes a spec to start from, and swarmplan report --live judges a running "
-    "Swarm";
-constexpr Content kKubernetes{"a Kubernetes manifest",
-                              "swarmplan is for Docker Swarm: swarmplan lint checks stack files and compose files"};
-
 bool has_any(std::string_view text, Parts parts) {
   return std::ranges::any_of(parts, [&](std::string_view part) { return text.find(part) != std::string_view::npos; });
-}
-
-bool starts_any(std::string_view text, Parts parts) {
-  return std::ranges::any_of(parts, [&](std::string_view part) { return text.starts_with(part); });
-}
-
-std::optional<Content> binary_content(std::string_view file, std::string_view start) {
-  const bool zip = start.starts_with("PK\x03\x04"), office = start.starts_with("\xD0\xCF\x11\xE0");
-  const std::string name = text::lower_case(file);
-  if ((zip || office) && (has_any(name, {".xls", ".ods", ".numbers"}) || has_any(start, {"xl/", ".spreadsheet"})))
-    return Content{"a spreadsheet", "save the sheet as CSV; swarmplan report SNAPSHOT --places FILE.csv reads that"};
-  if (office || (zip && has_any(start, {"word/", "opendocument.text"})) || starts_any(start, {"%PDF-", "{\\rtf"}))
-    return Content{"a formatted document", "copy its text into an editor, and save it as plain text"};
-  if (zip || starts_any(start, {"\x1F\x8B", "\x28\xB5\x2F\xFD", "\xFD\x37zXZ", "BZh91AY", "7z\xBC\xAF"}) ||
-      start.substr(std::min<std::size_t>(start.size(), 256)).starts_with("\0ustar"sv))
-    return Content{"an archive or a compressed file", "unpack it, and name the file that is in it"};
-  if (starts_any(start, {"\x89PNG", "\xFF\xD8\xFF", "GIF87a", "GIF89a"}))
-    return Content{"a picture", "copy the text that it shows from the terminal, and save that"};
-  if (starts_any(start, {"\xFF\xFE\0\0"sv, "\0\0\xFE\xFF"sv})) return Content{"a text in UTF-32", "save it as UTF-8"};
-  if (start.starts_with("\177ELF") || std::ranges::count(start.substr(0, 256), '\0') > 8)
-    return Content{"a binary file", "check the name of the file"};
-  return std::nullopt;
 }
 
 std::optional<Content> json_content(std::string_view start) {
   if (has_any(start.substr(0, kStartOfSchema), {"json-schema.org/"}))
     return Content{"a JSON Schema", "only editors read it; name the spec or the stack file"};
   if (has_any(start, {"\"ID\"", "\"Spec\"", "\"image\""})) return std::nullopt;
-  if (has_any(start, {"\"apiVersion\""})) return kKubernetes;
-  if (has_any(start, {"\"terraform_version\""})) return Content{"a state or plan of Terraform", kFromSwarm};
-  if (has_any(start, {"\"hostvars\""})) return Content{"an Ansible inventory", kFromSwarm};
   if (has_any(start, {"\"cluster\""}) && has_any(start, {"\"topology\""}))
     return Content{"a report that swarmplan wrote (report.json)",
                    "name the spec or the snapshot that it was made from"};
@@ -79,25 +47,6 @@ std::optional<Content> docker_refusal(std::string_view start) {
       return Content{"Docker's error that this user has no access", "run the docker commands with sudo", {}, number};
   }
   return std::nullopt;
-}
-
-/// Recognizes an Ansible inventory, whose sections have host names where a spec has keys and values.
-bool is_inventory(const Statements& lines) {
-  const auto is_host = [](std::string_view line) {
-    const std::string_view name = line.substr(0, line.find_first_of(" \t"));
-    const bool alone = name == line && !starts_any(name, {"manager", "worker", "loadbalancer"});
-    const bool numbered = name == line && text::is_digit(name.back());
-    return text::is_ascii_alnum(name[0]) && !has_any(name, {"=", ","}) && (alone || numbered);
-  };
-  const auto has_variables = [](std::string_view line) {
-    return line.ends_with(":children]") || line.ends_with(":vars]") ||
-           (!is_assignment(line) && !line.starts_with('[') && has_any(line, {" ansible_", "\tansible_"}));
-  };
-  if (std::ranges::any_of(lines, [](std::string_view line) { return has_any(line, {" = ", "\"\"\"", "'''", ": "}); }))
-    return false;
-  return std::ranges::any_of(lines, has_variables) ||
-         (lines[0].starts_with('[') && std::ranges::none_of(lines, is_assignment) &&
-          std::ranges::count_if(lines, is_host) >= 2);
 }
 
 bool is_env_file(const Statements& lines) {
@@ -124,23 +73,8 @@ bool is_table(const Statements& lines) {
 
 std::optional<Content> text_content(std::string_view text, const Statements& lines) {
   const std::string_view first = lines[0];
-  if (!opens_section(first) && !is_assignment(first) && !has_line_with(text, "services:")) {
-    if (has_line_with(text, "apiVersion:") && has_line_with(text, "kind:")) return kKubernetes;
-    if (first.starts_with("- ") && has_any(text, {" hosts:"})) return Content{"an Ansible playbook", kFromSwarm};
-    if (lines.size() > 1 && first.ends_with(':') && starts_any(lines[1], {"hosts:", "children:", "vars:"}))
-      return Content{"an Ansible inventory", kFromSwarm};
-    if (starts_any(first, {"resource \"", "provider \"", "variable \"", "module \"", "data \"", "output \"",
-                           "terraform {", "locals {"}))
-      return Content{"a Terraform file", kFromSwarm};
-    if (starts_any(first, {"FROM ", "ARG "})) return Content{"a Dockerfile", kFromSwarm};
-    if (starts_any(text::lower_case(first), {"<!doctype", "<html", "<?xml", "<svg"}))
-      return Content{"a web page or XML", "download the raw file, or copy its text into an editor"};
-    if (first.starts_with('"') && has_any(first, {"\":"}) && has_any(text, {"\"Spec\""}))
-      return Content{"JSON whose beginning is cut off", "write the output to a file: swarmplan snapshot >swarm.json"};
-  }
-  if (starts_any(text, {"#!/bin/", "#!/usr/bin/env bash", "#!/usr/bin/env sh"}) && !opens_section(first))
-    return Content{"a shell script", kFromSwarm};
-  if (is_inventory(lines)) return Content{"an Ansible inventory", kFromSwarm};
+  if (first.starts_with('"') && has_any(first, {"\":"}) && has_any(text, {"\"Spec\""}))
+    return Content{"JSON whose beginning is cut off", "write the output to a file: swarmplan snapshot >swarm.json"};
   if (is_env_file(lines))
     return Content{"an env file", "swarmplan plan SPEC --env-file {0} reads it", Wanted::variables};
   if (is_table(lines))
@@ -199,9 +133,8 @@ bool has_services_key(std::string_view text) {
                              [&](std::string_view key) { return has_line_with(text, indentation + std::string(key)); });
 }
 
-std::optional<Content> other_content(std::string_view file, std::string_view text) {
+std::optional<Content> other_content(std::string_view text) {
   const std::string_view start = text.substr(0, kBytesLookedAt);
-  if (std::optional<Content> binary = binary_content(file, start)) return binary;
   if (opens_baseline(text))
     return Content{"a baseline of known findings", "swarmplan lint PATH --baseline {0} reads it", Wanted::baseline};
   if (std::optional<Content> refusal = docker_refusal(start)) return refusal;

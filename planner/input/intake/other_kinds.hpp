@@ -1,5 +1,5 @@
 #pragma once
-// Recognizes files that users pass by mistake, such as Kubernetes manifests or spreadsheets, so that the error can say
+// Recognizes files that users pass in the wrong place, such as an env file or a saved report, so that the error can say
 // what the file is and what to do. It covers the kinds other than the three main inputs: a TOML spec of a cluster, a
 // stack file, and a dump (docker's output about a running Swarm).
 #include <optional>
@@ -11,7 +11,7 @@ namespace planner::intake {
 
 /// Describes a recognized kind of file.
 struct Content {
-  /// Messages use this name: "an Ansible inventory".
+  /// Messages use this name: "an env file".
   std::string_view name;
   /// This advice is a format string, in which {0} is the name of the file.
   std::string_view fix;
@@ -22,8 +22,8 @@ struct Content {
   int line = 0;
 };
 
-/// Recognizes a file by its name and text. Returns nullopt if the kind is unclear, and for every valid main input.
-std::optional<Content> other_content(std::string_view file, std::string_view text);
+/// Recognizes a file by its text. Returns nullopt if the kind is unclear, and for every valid main input.
+std::optional<Content> other_content(std::string_view text);
 
 /// Recognizes a text that has both a stack file and docker's output, such as the table of `docker node ls`, and returns
 /// nullopt for any other. Such a text must be refused, because the parser of either half would skip the other.

@@ -1,4 +1,4 @@
-// Decodes the input, removes colours, and then skips the text around the content, depending on the kind of content.
+// Removes the byte order mark and colours, and then skips the text around the content, depending on the kind of content.
 #include "planner/input/intake/take_in.hpp"
 
 #include <fmt/format.h>
@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "planner/base/text/text_position.hpp"
+#include "planner/base/text/byte_order_mark.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/intake/file_kind.hpp"
 #include "planner/input/intake/line_kinds.hpp"
@@ -35,33 +35,26 @@ bool begins_with_variable(std::string_view text) {
 
 }  // namespace
 
-Input take_in(std::string bytes, std::string_view file, Latin1 latin1) {
-  Input input;
-  input.text = decode(std::move(bytes), input.form.saved);
-  return take_in_text(std::move(input), file, latin1);
-}
-
-Input take_in_text(Input decoded, std::string_view file, Latin1 latin1) {
-  std::string& content = decoded.text;
-  Form& form = decoded.form;
+Input take_in(std::string bytes) {
+  Input input{std::move(bytes)};
+  std::string& content = input.text;
+  Form& form = input.form;
+  form.mark = content.starts_with(text::kByteOrderMark);
+  if (form.mark) content.erase(0, text::kByteOrderMark.size());
   const bool has_zero = std::string_view(content).substr(0, 4096).find('\0') != std::string_view::npos;
-  if (has_zero && !is_docker_text(content)) return decoded;  // The file is binary.
+  if (has_zero && !is_docker_text(content)) return input;  // The file is binary.
   const std::size_t line_end = content.find('\n');
   form.crlf = line_end != std::string::npos && line_end > 0 && content[line_end - 1] == '\r';
   if (!begins_with_variable(content)) form.coloured_line = remove_colours(content);
-  if (const std::optional<Content> other = other_content(file, content); other && other->line > 0) return decoded;
-  const bool tables = is_docker_text(content), json = !tables && holds_json(content);
-  if (!tables) form.skipped = json ? clear_around_json(content) : clear_around_statements(content);
-  if (!tables && !json && latin1 == Latin1::keep) return decoded;
-  if (const std::optional<std::size_t> at = text::first_byte_not_utf8(content)) {
-    form.guessed_line = text::line_of(content, *at);
-    content = from_windows_1252(content);
+  if (const std::optional<Content> other = other_content(content); other && other->line > 0) return input;
+  if (!is_docker_text(content)) {
+    form.skipped = holds_json(content) ? clear_around_json(content) : clear_around_statements(content);
+    return input;
   }
-  if (!tables) return decoded;
   live::SkippedText skipped = live::skipped_text_in(content);
   for (auto& [line, start] : skipped.lines) form.skipped.push_back({line, std::move(start)});
   form.notes = std::move(skipped.notes);
-  return decoded;
+  return input;
 }
 
 std::vector<std::string> notes_on(const Form& form) {
@@ -76,11 +69,6 @@ std::vector<std::string> notes_on(const Form& form) {
       notes.push_back(
           fmt::format("line {} reports an error, so something may be missing: {}", error->line, error->text));
   }
-  if (form.guessed_line > 0)
-    notes.push_back(
-        fmt::format("line {} is not UTF-8 and was read as Windows-1252 (Latin-1); if names look wrong, "
-                    "save the file as UTF-8",
-                    form.guessed_line));
   return notes;
 }
 
@@ -92,8 +80,6 @@ std::optional<text::Finding> refused_as_saved(const Form& form, std::string_view
                          .where = {.line = line},
                          .help = std::move(help)};
   };
-  if (form.saved.encoding != Encoding::utf8 && !form.saved.mark)
-    return refusal(1, "this file is UTF-16 without a byte order mark", "save it as UTF-8");
   if (!form.skipped.empty())
     return refusal(form.skipped.front().line,
                    fmt::format("this line is not part of the stack file ({})", form.skipped.front().text),
@@ -109,7 +95,6 @@ std::string why_not_rewritable(const Form& form) {
                        skipped_line_numbers(form.skipped));
   if (form.coloured_line > 0)
     return fmt::format("line {} has the colour codes of a terminal; save it without colours first", form.coloured_line);
-  if (form.guessed_line > 0) return fmt::format("line {} is not UTF-8; save it as UTF-8 first", form.guessed_line);
   return {};
 }
 
@@ -120,6 +105,10 @@ std::string with_line_ends(std::string_view text, const Form& form) {
     result += c;
   }
   return result;
+}
+
+std::string with_mark(std::string_view text, const Form& form) {
+  return std::string(form.mark ? text::kByteOrderMark : "").append(text);
 }
 
 }  // namespace planner::intake

@@ -1,7 +1,7 @@
 #pragma once
-// Turns the bytes of any input file into clean text for the parsers: it decodes them, and removes terminal colours and
-// the prompts and banners around pasted content. It records what it changed, so that the user can be told and so that
-// commands can safely rewrite the file.
+// Turns the bytes of any input file into clean text for the parsers: it removes the byte order mark, terminal colours,
+// and the prompts and banners around pasted content. It records what it changed, so that the user can be told and so
+// that commands can safely rewrite the file.
 #include <optional>
 #include <string>
 #include <string_view>
@@ -9,21 +9,18 @@
 
 #include "planner/base/text/finding.hpp"
 #include "planner/input/intake/around_content.hpp"
-#include "planner/input/intake/encoding.hpp"
 
 namespace planner::intake {
 
 /// Records how the file on disk differs from the cleaned text.
 struct Form {
-  /// The file has this encoding and byte order mark.
-  SavedAs saved{};
+  /// The file begins with a byte order mark.
+  bool mark = false;
   /// These lines, such as shell prompts and login banners, are not content. They were emptied in the text, or will be
   /// skipped by the parser of Docker's tables.
   std::vector<SkippedLine> skipped{};
   /// This line is the first that had escape sequences; 0 means that none had.
   int coloured_line = 0;
-  /// This line is the first that was read as Windows-1252; 0 means that none was.
-  int guessed_line = 0;
   /// The first line ends with CR LF.
   bool crlf = false;
   /// These sentences tell the user about problems in Docker's tables, such as a column that is cut off.
@@ -31,24 +28,16 @@ struct Form {
 };
 
 struct Input {
-  /// The text is UTF-8, unless the file is damaged or in an unknown encoding. Every line keeps its original number.
+  /// Every line keeps its original number.
   std::string text;
   Form form{};
 };
 
-/// Says whether bytes that are not UTF-8 are kept, or are guessed to be Windows-1252, the Windows variant of Latin-1.
-/// Use `keep` for TOML specs, stack files and env files: their values get deployed, so their parsers must report such a
-/// byte. For JSON and for Docker's tables and messages, `keep` acts like `guess`.
-enum class Latin1 { keep, guess };
+/// Cleans the content of a file; refuse_encoding checks that it is UTF-8. A text with Docker's tables or messages keeps
+/// its prompts and banners, which its own parser handles.
+Input take_in(std::string bytes);
 
-/// Decodes and cleans the content of the file named `file`. A text with Docker's tables or messages keeps its prompts
-/// and banners, which its own parser handles.
-Input take_in(std::string bytes, std::string_view file, Latin1 latin1 = Latin1::keep);
-
-/// Does the cleaning of `take_in` for a text that is already decoded.
-Input take_in_text(Input decoded, std::string_view file, Latin1 latin1 = Latin1::keep);
-
-/// Returns sentences that tell the user what was skipped or guessed.
+/// Returns sentences that tell the user what was skipped.
 std::vector<std::string> notes_on(const Form& form);
 
 /// Returns an error that says why Docker cannot read this stack file as it is saved, or nullopt if it can.
@@ -59,5 +48,8 @@ std::string why_not_rewritable(const Form& form);
 
 /// Returns the text with CR LF line endings if the file had them.
 std::string with_line_ends(std::string_view text, const Form& form);
+
+/// Returns the text with a byte order mark if the file had one.
+std::string with_mark(std::string_view text, const Form& form);
 
 }  // namespace planner::intake

@@ -28,6 +28,7 @@ model::FileReading read_base(const std::vector<std::string>& chain, const std::s
     return {{}, fmt::format("{} is not a spec", next), "name a file whose name ends in .toml"};
 
   model::FileReading reading = read ? read(next) : model::FileReading{{}, "it is not available"};
+  if (!reading.why.empty()) reading.text.reset();
   reading.why = fmt::format("{} cannot be read: {}", next, reading.why);
   if (reading.fix.empty()) reading.fix = "the path begins in the folder of the file that has `extends`";
   return reading;

@@ -38,6 +38,7 @@ StackEnvFile read(const std::string& path, const model::InputFiles& inputs) {
   if (found.bytes > text::kLargestEnvFile) return file;
   const model::FileReading reading = found.bytes && inputs.read ? inputs.read(path) : model::FileReading{};
   if (!reading.text || reading.text->size() > text::kLargestEnvFile) return file;
+  if (!reading.why.empty()) return {.refused = reading.why, .conversion = reading.fix};
   const docker::EnvFile deployed = docker::read_raw_env_file(reading.saved.value_or(*reading.text));
   if (deployed.trouble) {
     file.refused_line = deployed.trouble->line;

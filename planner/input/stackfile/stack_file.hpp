@@ -39,6 +39,7 @@ struct StackEnvFile {
   std::string barred{};                // why nobody looked for it
   int refused_line = 0;                // the first line that deploy refuses; 0: none
   std::string refused{};               // "is no NAME=value"
+  std::string conversion{};            // if the file is not UTF-8: how to convert it; `refused` has the cause
   std::vector<std::string> literal{};  // variables whose value deploy keeps literally, unlike Compose:
   std::size_t literals = 0;            // the first few, and their number
   bool assumed = false;                // the path is the default of a variable

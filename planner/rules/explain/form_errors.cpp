@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::array kErrors{
     FormError{"invalid-syntax",
-              "The text is not TOML, YAML or JSON, or neither UTF-8 nor UTF-16. For TOML only the first such error "
+              "The text is not TOML, YAML or JSON, or it is not UTF-8. For TOML only the first such error "
               "is reported.",
               "Correct the character under the caret; the error often begins just before it."},
     FormError{"unknown-key", "A key that is not allowed in its table.",

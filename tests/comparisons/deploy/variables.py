@@ -187,11 +187,11 @@ class EnvFiles(WithValues):
 
     @without_client
     def test_encodings(self):
-        for content in *typed_env_files.ENCODED, b"# f\xfcr alle\nV=1 # gr\xfcn\n":
+        write("prod.env", "V=1\r\n".encode("utf-8-sig"))
+        self.assertEqual(filled_web()["environment"], ["X=1"])
+        for content, command in typed_env_files.ENCODED:
             write("prod.env", content)
-            self.assertEqual(filled_web()["environment"], ["X=1"])
-        write("prod.env", b"# f\xfcr alle\nV=gr\xfcn\n")
-        self.assert_lacks("line 2 has bytes that are not UTF-8")
+            self.assert_lacks(command)
 
 
 class AsWritten(WithValues):

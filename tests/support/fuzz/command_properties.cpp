@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "planner/base/text/text_position.hpp"
+#include "planner/input/intake/encoding.hpp"
 #include "planner/input/intake/file_kind.hpp"
 #include "planner/input/intake/large_dump.hpp"
 #include "planner/input/intake/take_in.hpp"
@@ -67,11 +68,9 @@ nlohmann::json verdicts_of_spec(const std::string& spec) {
 }
 
 std::string read_in_pieces(std::string_view bytes, std::size_t size) {
-  constexpr std::size_t kFirstPiece = 256;  // The first piece must reveal the encoding.
   intake::LargeDump large;
-  large.add(bytes.substr(0, kFirstPiece));
-  for (std::size_t at = kFirstPiece; at < bytes.size(); at += size) large.add(bytes.substr(at, size));
-  return intake::take_in_text(large.finish(), "dump.json").text;
+  for (std::size_t at = 0; at < bytes.size(); at += size) large.add(bytes.substr(at, size));
+  return intake::take_in(large.finish()).text;
 }
 
 }  // namespace
@@ -82,7 +81,7 @@ std::string broken_by_tables(std::string_view text) {
   const std::string pasted(text);
   // The reader alone is much faster, so only one text in eight goes through the commands.
   if (text.size() % 8 != 0) {
-    const std::string taken = intake::take_in(pasted, "-").text;
+    const std::string taken = intake::take_in(pasted).text;
     return intake::refuse_kind(taken, "-", intake::Wanted::dump) ? "" : broken_dump_property(taken);
   }
   const Outcome report = cli::test::run({"report", "-"}, pasted);
@@ -93,8 +92,7 @@ std::string broken_by_tables(std::string_view text) {
   if (std::string broken = broken_outcome("import", cli::test::run({"import", "-"}, pasted)); !broken.empty())
     return broken;
   if (unfit_for_a_terminal(text) || text.starts_with("\xEF\xBB\xBF")) return "";
-  const std::string from_windows = intake::encode(intake::with_line_ends(text, {.crlf = true}),
-                                                  {.encoding = intake::Encoding::utf16_little, .mark = true});
+  const std::string from_windows = intake::with_mark(intake::with_line_ends(text, {.crlf = true}), {.mark = true});
   return cli::test::run({"report", "-"}, from_windows).out == report.out ? "" : "PowerShell's file has another report";
 }
 
@@ -137,24 +135,21 @@ std::string broken_by_stacks(std::string_view project) {
 }
 
 std::string broken_by_saved_bytes(std::string_view bytes) {
-  const intake::Input input = intake::take_in(std::string(bytes), "-");
+  const intake::Input input = intake::take_in(std::string(bytes));
   for (const intake::Wanted wanted : {intake::Wanted::layout, intake::Wanted::stack, intake::Wanted::table})
     if (const auto refusal = intake::refuse_kind(input.text, "-", wanted); refusal && refusal->help.empty())
       return "a file of another kind is refused without a fix";
-  intake::SavedAs saved;
-  const std::string decoded = intake::decode(std::string(bytes), saved);
-  if (std::ranges::count(decoded, '\n') != std::ranges::count(input.text, '\n')) return "lines have other numbers";
+  if (std::ranges::count(bytes, '\n') != std::ranges::count(input.text, '\n')) return "lines have other numbers";
+  if (text::first_byte_not_utf8(bytes) && !intake::refuse_encoding(bytes, "-")) return "another encoding is accepted";
   if (!intake::why_not_rewritable(input.form).empty() || text::first_byte_not_utf8(input.text)) return "";
-  // Decoding completes a truncated UTF-16 character, so the bytes would differ.
-  if (saved.encoding != intake::Encoding::utf8 && bytes.size() % 2 != 0) return "";
-  return intake::encode(input.text, input.form.saved) == bytes ? "" : "a file that is written back has changed";
+  return intake::with_mark(input.text, input.form) == bytes ? "" : "a file that is written back has changed";
 }
 
 std::string broken_by_pieces(std::string_view bytes) {
   if (!intake::begins_like_dump(bytes)) return "";
   const std::string shortened = read_in_pieces(bytes, bytes.size());
   if (shortened != read_in_pieces(bytes, 97)) return "the text depends on the size of the pieces";
-  const auto whole = live::read_dump(intake::take_in(std::string(bytes), "dump.json").text, "dump.json").dump;
+  const auto whole = live::read_dump(intake::take_in(std::string(bytes)).text, "dump.json").dump;
   if (!whole) return "";
   const auto pieces = live::read_dump(shortened, "dump.json").dump;
   if (!pieces) return "a dump is refused only in pieces";

@@ -8,7 +8,7 @@
 namespace planner::test {
 
 /// Checks `lint`, `report` and `import` on the output of commands such as `docker node ls`. They must print only text
-/// that is safe for a terminal and explain every refusal. The report must be the same for UTF-16 with CRLF.
+/// that is safe for a terminal and explain every refusal. The report must be the same with a mark and CRLF.
 std::string broken_by_tables(std::string_view text);
 
 /// Checks a stack file, alone or with a list of nodes. If `report` says that the application survives the loss of any

@@ -16,6 +16,7 @@
 #include "planner/commands/replan/saved_record.hpp"
 #include "planner/input/compose/given_variables.hpp"
 #include "planner/commands/pipeline/import_swarm.hpp"
+#include "planner/input/intake/encoding.hpp"
 #include "planner/input/intake/take_in.hpp"
 #include "planner/input/layout/place_names.hpp"
 #include "planner/input/layout/read_cluster.hpp"
@@ -66,8 +67,9 @@ std::string broken_by_database(std::string_view bytes) {
 
 std::string broken_by_places(std::string_view text) {
   static const std::string kDump = dump_of({{"a", true}, {"b", true}, {"c", true}, {"d"}});
+  if (intake::refuse_encoding(text, "places.csv")) return "";
   model::InputFiles inputs;
-  inputs.places = {{}, "", "places.csv", intake::take_in(std::string(text), "places.csv", intake::Latin1::guess).text};
+  inputs.places = {{}, "", "places.csv", intake::take_in(std::string(text)).text};
   const pipeline::Imported imported = pipeline::import_swarm(kDump, "dump.json", inputs);
   if (imported.spec.empty() == imported.findings.empty()) return "neither a spec nor a finding, or both";
   if (imported.spec.empty()) return "";

@@ -93,7 +93,6 @@ Files files_of_every_kind() {
   Files files{saved_and_changed("app/first.yml"),  // The working folder is also called app.
               saved_and_changed("crlf.yml", "a: 1\r\nb: old\r\nc: 3\r\n"),
               saved_and_changed("mark.yml", "\xEF\xBB\xBFkey: old\n"),
-              saved_and_changed("returns.yml", "a: 1\rb: old\r"),
               saved_and_changed("no-end.yml", "a: 1\nb: old"),
               saved_and_changed("./dot.yml"),
               saved_and_changed(fs::absolute("sub/absolute.yml")),
@@ -128,7 +127,7 @@ TEST_CASE_FIXTURE(InFolder, "changed files keep their mode, links, attributes an
   fs::create_hard_link("sub/one.yml", "two.yml");
   write_changed_files(Files{changed("link.yml"),
                             changed("sub/one.yml", "1"),
-                            saved_and_changed("wide.yml", std::string("\xFF\xFEo\0l\0d\0", 8)),
+                            saved_and_changed("with-mark.yml", "\xEF\xBB\xBFold\r\n"),
                             {"db/a/stack.yml", std::nullopt, "secret\n", true}});
   CHECK(tree() == std::map<std::string, std::string>{{"./db", "folder"},
                                                      {"./db/a", "folder"},
@@ -138,7 +137,7 @@ TEST_CASE_FIXTURE(InFolder, "changed files keep their mode, links, attributes an
                                                      {"./sub", "folder"},
                                                      {"./sub/one.yml", "a: 1\n"},
                                                      {"./two.yml", "a: 1\n"},
-                                                     {"./wide.yml", std::string("\xFF\xFEn\0e\0w\0", 8)}});
+                                                     {"./with-mark.yml", "\xEF\xBB\xBFnew\r\n"}});
   CHECK(fs::status("mode.yml").permissions() == fs::perms(0640));
   CHECK(fs::status("db/a/stack.yml").permissions() == fs::perms(0600));
   CHECK(has_attribute("mode.yml") == got_attribute);
@@ -272,8 +271,6 @@ TEST_CASE_FIXTURE(InFolder, "a note says what git apply cannot do") {
   check_refused(saved_and_changed("../out.yml", "old\n"), "note: ../out.yml is outside the working folder");
   fs::create_symlink("../out.yml", "link.yml");
   check_refused(changed("link.yml"), "note: ../out.yml is outside the working folder");
-  check_refused(saved_and_changed("wide.yml", std::string("\xFF\xFEo\0l\0d\0\n\0", 10)),
-                "note: wide.yml is saved as UTF-16");
   CHECK(patch_of({{"db/a b", std::nullopt, "x\n", true}}).err.ends_with("chmod 600 'db/a b'\n"));
   CHECK(patch_of({{"empty", std::nullopt, ""}}).err.ends_with("Create empty yourself.\n"));
   const Outcome repeated = patch_of({saved_and_changed("x/y/a.yml")});

@@ -11,7 +11,16 @@ namespace {
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::vector<text::Finding> findings;
   for (const stackfile::StackEnvFile& file : stack.env_files)
-    if (file.refused_line > 0)
+    if (!file.conversion.empty())
+      findings.push_back(unless_set(
+          file.assumed,
+          {.message = {fmt::format("services.{}.env_file: {} cannot be read: {}", file.service,
+                                   text::shortened(file.path), file.refused),
+                       "docker stack deploy refuses or misreads it"},
+           .where = file.where,
+           .place = file.service,
+           .help = file.conversion}));
+    else if (file.refused_line > 0)
       findings.push_back(unless_set(
           file.assumed,
           {.message = {fmt::format("services.{}.env_file: line {} of {} {}, and docker stack deploy stops there",
@@ -19,9 +28,7 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
                        "nothing is deployed"},
            .where = file.where,
            .place = file.service,
-           .help = file.refused.ends_with("UTF-8")
-                       ? "save it as UTF-8"
-                       : "NAME=value on a line, without blanks before the = and without export"}));
+           .help = "NAME=value on a line, without blanks before the = and without export"}));
   return findings;
 }
 

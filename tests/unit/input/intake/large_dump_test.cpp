@@ -3,6 +3,7 @@
 
 #include <doctest/doctest.h>
 
+#include "planner/input/intake/take_in.hpp"
 #include "planner/input/live/read_dump.hpp"
 #include "tests/support/saved_forms.hpp"
 
@@ -22,7 +23,7 @@ std::string in_pieces(std::string_view bytes, std::size_t piece) {
   intake::LargeDump large;
   REQUIRE(large.add(bytes.substr(0, 16)));
   for (std::size_t at = 16; at < bytes.size(); at += piece) REQUIRE(large.add(bytes.substr(at, piece)));
-  return intake::take_in_text(large.finish(), "d.json").text;
+  return intake::take_in(large.finish()).text;
 }
 
 TEST_CASE("a large dump keeps what is read of its tasks, and the positions of all else") {
@@ -30,8 +31,8 @@ TEST_CASE("a large dump keeps what is read of its tasks, and the positions of al
   std::erase(flat, '\n');
   for (const std::string& dump : {"me@m1:~$ dump {all}\n[\n  " + kTask + ",\n  " + kNode + "\n]\n",
                                   "[" + kTask + ", " + kNode + "]", "[" + flat + "," + flat + "," + kNode + "]"}) {
-    const live::Dump whole = *live::read_dump(intake::take_in(dump, "d.json").text, "d.json").dump;
-    for (const std::string& bytes : {dump, cli::test::marked_forms(dump)["UTF-16LE and CRLF"]})
+    const live::Dump whole = *live::read_dump(intake::take_in(dump).text, "d.json").dump;
+    for (const std::string& bytes : {dump, cli::test::utf8_forms(dump)["BOM and CRLF"]})
       for (const std::size_t piece : {1U, 7U, 4096U}) {
         const std::string text = in_pieces(bytes, piece);
         CHECK(text.find(R"("Spec":{"ContainerSpec":{"Image":"a"},"ForceUpdate":-1.5e3},)") != std::string::npos);

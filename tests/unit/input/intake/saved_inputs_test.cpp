@@ -38,10 +38,7 @@ TEST_CASE_FIXTURE(InFolder, "specs, dumps and the files beside them are read in 
   check_same({"import", "n.json"}, "n.json", kNodes, all_forms(kNodes), "managers");
   folder.write("n.json", kNodes);
   const std::string table = "host,zone\nm1,Köln\nm2,Köln\nm3,b\n";
-  SavedForms tables = all_forms(table);
-  tables["Windows-1252"] = converted(table, "CP1252");
-  check_same({"report", "n.json", "--places", "p.csv"}, "p.csv", table, tables, "Köln");
-  CHECK(contains(run({"report", "n.json", "--places", "-"}, tables["Windows-1252"]).err, "line 2 is not UTF-8"));
+  check_same({"report", "n.json", "--places", "p.csv"}, "p.csv", table, all_forms(table), "Köln");
   folder.write("c.toml", kSpec + "[stack]\ncompose = \"app.yml\"\n");
   check_same({"stack", "c.toml"}, "app.yml", kStack, all_forms(kStack), "München 🚢");
   const std::string variables = "CITY=München\nLEVEL=2\n";
@@ -52,9 +49,9 @@ TEST_CASE_FIXTURE(InFolder, "specs, dumps and the files beside them are read in 
              "München");
 }
 
-TEST_CASE_FIXTURE(InFolder, "lint reads stack files, baselines and settings in every encoding") {
+TEST_CASE_FIXTURE(InFolder, "lint reads stack files, baselines and settings in every form") {
   const std::string stack = kStack + "    container_name: front\n";
-  check_same({"lint", ".", "--verbose"}, "stack.yml", stack, marked_forms(stack), "stack.yml:5:5: info");
+  check_same({"lint", ".", "--verbose"}, "stack.yml", stack, utf8_forms(stack), "stack.yml:5:5: info");
   run({"lint", "stack.yml", "--write-baseline", "known.txt"});
   const std::string known = read_file("known.txt"), settings = "[lint]\nignore = [\"all\"]\n";
   SavedForms baselines = all_forms(known);
@@ -84,14 +81,14 @@ TEST_CASE_FIXTURE(InFolder, "the table of docker node ls is a dump in every form
     CHECK_MESSAGE(contains(run({"lint", "-"}, form.second).out, "manager-count-even"), form.first);
 }
 
-TEST_CASE_FIXTURE(InFolder, "suggest --write keeps the encoding and the line ends") {
+TEST_CASE_FIXTURE(InFolder, "suggest --write keeps the mark and the line ends") {
   const std::string spec = "[fra.a]\nmanagers = 3\n[fra.b]\nworkers = 2\n[fra.c]\nworkers = 2\n";
   run({"suggest", "--write", folder.write("c.toml", spec)});
   const std::string better = read_file("c.toml");
   CHECK(better != spec);
-  for (const auto& form : encoded_forms(spec)) {
+  for (const auto& form : utf8_forms(spec)) {
     run({"suggest", "--write", folder.write("c.toml", form.second)});
-    CHECK_MESSAGE(read_file("c.toml") == encoded_forms(better)[form.first], form.first);
+    CHECK_MESSAGE(read_file("c.toml") == utf8_forms(better)[form.first], form.first);
   }
 }
 
@@ -112,42 +109,28 @@ TEST_CASE("lines keep their numbers, and what may be content is never passed ove
 TEST_CASE_FIXTURE(InFolder, "what Docker refuses in the saving of a file is a finding") {
   const std::string stack = "services:\n  web: {image: 'a:1', env_file: a.env}\n";
   folder.write("a.env", "A=b\n");
-  SavedForms refused = pasted_forms(stack);
-  refused["no BOM"] = converted(stack, "UTF-16LE");
-  for (const auto& form : refused) {
+  for (const auto& form : pasted_forms(stack)) {
     folder.write("stack.yml", form.second);
     for (const char* path : {"stack.yml", "."}) {
       const Outcome outcome = run({"lint", path});
       CHECK_MESSAGE((outcome.code == 1 && contains(outcome.out, "[stack-refused]")), form.first, outcome.out);
     }
   }
-  folder.write("stack.yml", stack);
-  folder.write("a.env", marked_forms("A=b\n")["UTF-16BE"]);
-  CHECK(contains(run({"lint", "stack.yml"}).out, "line 1 of a.env is UTF-16"));
 }
 
-TEST_CASE_FIXTURE(InFolder, "Latin-1 is refused where its values would be deployed") {
-  folder.write("c.toml", kSpec + "[stack]\ncompose = \"app.yml\"\n");
-  folder.write("app.yml", "services:\n  web: {image: 'a:1', env_file: a.env}\n");
-  folder.write("a.env", "# gr\xFCn\nCITY=M\xFCnchen\n");
-  CHECK(contains(run({"stack", "c.toml"}).err, "line 2 of a.env has bytes that are not UTF-8"));
-  CHECK(run({"lint", "c.toml"}).code == 1);
-  CHECK(contains(run({"stack", "c.toml", "--env-file", "a.env"}).err, "a.env: line 2 has bytes that are not UTF-8"));
-}
-
-TEST_CASE_FIXTURE(InFolder, "fmt and lint --fix keep the encoding and the line ends, or change nothing") {
+TEST_CASE_FIXTURE(InFolder, "fmt and lint --fix keep the mark and the line ends, or change nothing") {
   const std::string loose = "[fra]\n# Zürich 🚢\na={managers=3}\n", canonical = run({"fmt", "-"}, loose).out;
-  for (const auto& form : encoded_forms(loose)) {
+  for (const auto& form : utf8_forms(loose)) {
     folder.write("c.toml", form.second);
     CHECK(run({"fmt", "--write", "c.toml"}).code == 0);
-    CHECK_MESSAGE(read_file("c.toml") == encoded_forms(canonical)[form.first], form.first);
+    CHECK_MESSAGE(read_file("c.toml") == utf8_forms(canonical)[form.first], form.first);
     CHECK(run({"fmt", "--check", "c.toml"}).code == 0);
   }
   const std::string fixed = std::string(kStack).replace(kStack.find("yes"), 3, "\"yes\"");
-  for (const auto& form : encoded_forms(kStack)) {
+  for (const auto& form : utf8_forms(kStack)) {
     folder.write("stack.yml", form.second);
     run({"lint", "--fix", "stack.yml"});
-    CHECK_MESSAGE(read_file("stack.yml") == encoded_forms(fixed)[form.first], form.first);
+    CHECK_MESSAGE(read_file("stack.yml") == utf8_forms(fixed)[form.first], form.first);
   }
   for (const auto& form : pasted_forms(loose)) {
     folder.write("c.toml", form.second);

@@ -22,18 +22,11 @@ struct Files {
 
 TEST_CASE_FIXTURE(Files, "every command calls a file of another kind by its kind") {
   const std::vector<std::array<std::string, 3>> others{
-      {"hosts", "[managers]\nm1 ansible_host=10.0.0.1\n", "an Ansible inventory"},
-      {"hosts.ini", "[managers]\nmanager1\nmanager2\n[workers]\nw1\n", "an Ansible inventory"},
-      {"hosts.yml", "all:\n  children:\n    managers: {}\n", "an Ansible inventory"},
-      {"k.yaml", "apiVersion: apps/v1\nkind: Deployment\n", "a Kubernetes manifest"},
-      {"main.tf", "resource \"hcloud_server\" \"m\" {\n  count = 3\n}\n", "a Terraform file"},
       {"p.csv", "host;zone\nm;a\n", "a table (CSV)"},
       {"report.json", run({"report", "c.toml", "--format", "json"}).out, "a report that swarmplan wrote"},
       {"known.txt", "# Findings that swarmplan lint --baseline passes over\n", "a baseline"},
       {"a.env", "LEVEL=debug\n", "an env file"},
-      {"p.xlsx", "PK\x03\x04 [Content_Types].xml", "a spreadsheet"},
-      {"n.json.gz", "\x1F\x8B\x08", "an archive"},
-      {"page.toml", "<!DOCTYPE html>\n<html>\n", "a web page"},
+      {"n.json.gz", std::string("\x1F\x8B\x08\0", 4), "a binary file"},
       {"stopped.json", "[]\nCannot connect to the Docker daemon. Is the docker daemon running?\n", "Docker's error"}};
   for (const auto& other : others) {
     const std::string& name = other[0];
@@ -54,14 +47,14 @@ TEST_CASE_FIXTURE(Files, "every command calls a file of another kind by its kind
       const Outcome outcome = run(command);
       const std::string said = outcome.out + outcome.err;
       CHECK_MESSAGE((contains(said, "this is " + other[2]) && contains(said, name + ":")), command[0], ": ", said);
-      CHECK(outcome.code == (command[0] == "lint" && name.ends_with("ml") && name != "page.toml" ? 1 : 2));
+      CHECK(outcome.code == 2);
     }
   }
 }
 
 TEST_CASE_FIXTURE(Files, "one of our own files in the wrong place is answered with the command that takes it") {
   folder.write("broken.json", "\n\n[{\"ServiceID\" 1}]\n");
-  folder.write("p.xlsx", "PK\x03\x04");
+  folder.write("p.xlsx", std::string("PK\x03\x04\x14\0\xFF", 7));
   const std::vector<std::pair<std::vector<std::string>, std::string>> cases{
       {{"import", "stack.yml"}, "swarmplan report stack.yml"},
       {{"plan", "stack.yml"}, "swarmplan lint stack.yml"},
@@ -69,7 +62,7 @@ TEST_CASE_FIXTURE(Files, "one of our own files in the wrong place is answered wi
       {{"report", "n.json", "broken.json"}, "broken.json:3:15: invalid JSON"},
       {{"import", "c.toml"}, "this is a spec"},
       {{"drift", "c.toml", "c.toml"}, "swarmplan migrate c.toml c.toml"},
-      {{"report", "n.json", "--places", "p.xlsx"}, "save the sheet as CSV"},
+      {{"report", "n.json", "--places", "p.xlsx"}, "save a spreadsheet as CSV"},
       {{"report", "n.json", "--hosts", "p.csv"}, "--places FILE"},
       {{"lint", "stack.yml", "--baseline", "c.toml"}, "--baseline needs a baseline, and this is a spec"},
       {{"lint", "c.toml", "--config", "stack.yml"}, "this is a stack file, not a TOML file with [lint]"},

@@ -261,9 +261,7 @@ TEST_CASE("a file that is not a report is refused with the cause, and one that W
     CHECK(refused.code == 2);
     CHECK(has(refused.err, cause));
   }
-  std::string utf16 = "\xff\xfe";
-  for (const char letter : report) utf16 += std::string{letter, '\0'};
-  request.write("before.json", utf16);
+  request.write("before.json", "\xEF\xBB\xBF" + report);
   CHECK(PullRequest::compare().out == "Nothing changed.\n");
   CHECK(PullRequest::compare("html").code == 2);
 }

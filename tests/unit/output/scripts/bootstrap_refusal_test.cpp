@@ -79,12 +79,21 @@ TEST_CASE("a hosts file may be a table of a spreadsheet") {
   const std::string script = bootstrap_of(cluster);
   for (const char* table : {"sep=;\nNote;\"IP Address\";Host\n;;\n\"a; b\";10.1.2.3;north-a-manager-1\n",
                             "north-a-manager-1,10.1.2.3,\n"})
-    for (const auto& form : cli::test::encoded_forms(table)) {
+    for (const auto& form : cli::test::utf8_forms(table)) {
       swarm.write("hosts", form.second);
       const Run run = swarm.run(script, "--hosts=hosts", kOn);
       CHECK_MESSAGE(has(run.output, "north-a-manager-1: its address 10.1.2.3 lies in"), form.first, run.output);
       CHECK_FALSE(has(run.output, "expected NAME"));
     }
+}
+
+TEST_CASE("a hosts file in UTF-16 is refused with the command that converts it") {
+  FakeSwarm swarm;
+  add_engines(swarm, small());
+  swarm.write("hosts", cli::test::refused_forms("north-a-manager-1,10.1.2.3,München\n")["UTF-16LE and CRLF"]);
+  const Run run = swarm.run(bootstrap_of(small()), "--hosts=hosts", kOn);
+  CHECK_MESSAGE(has(run.output, "iconv -f UTF-16 -t UTF-8 hosts"), run.output);
+  CHECK_FALSE(has(run.output, "expected NAME"));
 }
 
 TEST_CASE("an invalid hosts file is refused completely") {
