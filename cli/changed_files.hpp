@@ -26,9 +26,8 @@ struct ChangedFile {
   bool secret = false;
 };
 
-/// Writes all files or none. Creates missing folders, and removes them again on failure. Throws Error. New files are
-/// written first, then the others in the given order; SIGKILL or a power cut may stop the work between two files. Call
-/// undo_interrupted_write before reading a file that may be changed: it repairs a half-written file.
+/// Writes all files or none. Creates missing folders, and removes them again on failure. Throws Error. Call
+/// undo_interrupted_write before reading a file that may be changed.
 void write_changed_files(std::span<const ChangedFile> files);
 
 /// Prints a patch that `git apply`, run in the working folder, turns into the same bytes that write_changed_files would
@@ -47,8 +46,6 @@ struct PlacedChange {
   const ChangedFile* file;
   /// The path is absolute and has no symbolic links.
   std::filesystem::path place;
-  /// If true, the file is a hard link to an earlier file of the list.
-  bool hard_link = false;
 };
 
 /// Resolves the real path of each file, and leaves out unchanged files and duplicates. Throws Error with exit code 2 if

@@ -73,8 +73,7 @@ void tell_limits_of_patch(const ChangedFile& file, const std::filesystem::path& 
   else if (repeated_folders(name, here) > 1)
     tell(streams, "note: Apply this patch with git apply -p1, or git may look for {} in the wrong folder.\n",
          file.path);
-  if (!lost.empty())
-    tell(streams, "note: {} cannot be changed, because {}.\n", file.path, lost);
+  if (!lost.empty()) tell(streams, "note: {} cannot be changed, because {}.\n", file.path, lost);
   if (file.before) return;
   if (file.text.empty())
     tell(streams, "note: This patch cannot create an empty file. Create {} yourself.\n", file.path);
@@ -90,9 +89,8 @@ void print_patch(std::span<const ChangedFile> files, Streams& streams) {
   for (const PlacedChange& change : changes) {
     const ChangedFile& file = *change.file;
     const std::filesystem::path name = change.place.lexically_relative(here);
-    const std::string hunks =
-        planner::text::diff_hunks(text_in_diff(file, file.before ? file.before->text : ""),
-                                  text_in_diff(file, file.text), reader);
+    const std::string hunks = planner::text::diff_hunks(text_in_diff(file, file.before ? file.before->text : ""),
+                                                        text_in_diff(file, file.text), reader);
     if (!hunks.empty()) print(streams, patch_header(file, name, here, reader) + hunks, Look::diff);
     tell_limits_of_patch(file, name, here, streams);
   }
@@ -101,8 +99,8 @@ void print_patch(std::span<const ChangedFile> files, Streams& streams) {
 void print_diff(const ChangedFile& file, Streams& streams) {
   const planner::text::DiffFor reader = reader_of_diff(streams);
   print(streams,
-        planner::text::unified_diff(text_in_diff(file, file.before->text),
-                                    text_in_diff(file, file.text), file.path, reader),
+        planner::text::unified_diff(text_in_diff(file, file.before->text), text_in_diff(file, file.text), file.path,
+                                    reader),
         Look::diff);
 }
 

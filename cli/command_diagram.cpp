@@ -6,7 +6,7 @@
 #include "cli/console/error.hpp"
 #include "cli/console/question_errors.hpp"
 #include "cli/judged_input.hpp"
-#include "cli/one_file.hpp"
+#include "cli/write_files.hpp"
 #include "planner/commands/pipeline/draw_diagram.hpp"
 
 namespace cli {
@@ -36,7 +36,7 @@ ExitCode command(const DiagramArguments& arguments, Streams& streams) {
   if (!drawn.valid) return report_invalid(drawn.findings, read, streams);
   if (!drawn.errors.empty()) return report_wrong_question(drawn.errors, streams);
   if (!arguments.out.empty() && arguments.out != "-")
-    write_file(arguments.out, drawn.content, false, true);
+    write_file({.path = arguments.out, .content = drawn.content, .replace = true}, streams);
   else if (format == "svg")
     print(streams, drawn.content);
   else

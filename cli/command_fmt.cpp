@@ -1,15 +1,16 @@
 // fmt: prints, checks or rewrites a spec in canonical TOML.
+#include "cli/changed_files.hpp"
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/input_text.hpp"
-#include "cli/one_file.hpp"
+#include "cli/write_files.hpp"
 #include "planner/commands/pipeline/spec_language.hpp"
 
 namespace cli {
 
 ExitCode command(const FmtArguments& arguments, Streams& streams) {
   const std::string file = shown_name(arguments.spec);
-  if (arguments.write && !arguments.check && arguments.spec != "-") undo_interrupted_write(arguments.spec);
+  if (arguments.write && !arguments.check && arguments.spec != "-") undo_interrupted_write(arguments.spec, streams);
   const Input input = open_input(arguments.spec, streams.in);
   const std::string& text = input.text;
   const planner::pipeline::Formatted formatted = planner::pipeline::format(text, file);
@@ -26,7 +27,8 @@ ExitCode command(const FmtArguments& arguments, Streams& streams) {
     tell_notes(arguments.spec, input.form, streams);
     print(streams, formatted.text, Look::source);
   } else if (!unchanged) {
-    rewrite_text(arguments.spec, input, canonical);
+    require_rewritable(arguments.spec, input);  // Its text may be canonical apart from what was skipped.
+    write_changed_files(std::vector<ChangedFile>{{arguments.spec, input, canonical}});
   }
   return ExitCode::done;
 }

@@ -15,8 +15,8 @@
 #include "cli/disk.hpp"
 #include "cli/input_files.hpp"
 #include "cli/input_text.hpp"
-#include "cli/one_file.hpp"
 #include "cli/stacks_in_folder.hpp"
+#include "cli/write_files.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/yaml_tree.hpp"
@@ -38,7 +38,7 @@ std::string left_out(const std::vector<std::string>& files) {
 void write_schema(const std::filesystem::path& path, Streams& streams) {
   try {
     if (look_at(path)) return;
-    write_file(path.string(), planner::pipeline::schema("cluster"), false, false);
+    write_file({path.string(), planner::pipeline::schema("cluster")}, streams);
     tell(streams, "wrote {}, with which an editor checks the spec as you type\n", path.string());
   } catch (const Error& error) {
     tell(streams, "{}. Only editors need that file, and swarmplan schema prints it.\n", std::string(error.what()));
@@ -257,7 +257,7 @@ ExitCode init_spec(const InitArguments& arguments, Streams& streams) {
   if (path == "-") {
     print(streams, spec.text, Look::source);
   } else {
-    write_file(path, spec.text, false, false);
+    write_file({path, spec.text}, streams);
     tell(streams, "wrote {} {}\n", path, spec.content);
     write_schema(folder / planner::reference::kStarterSchemaFile, streams);
   }
@@ -356,6 +356,7 @@ ExitCode init_recipe(const InitArguments& arguments, Streams& streams) {
   const std::string folder =
       arguments.path.empty() ? planner::stackfile::default_folder(*planner::stackfile::find_recipe(arguments.recipe))
                              : arguments.path;
+  undo_interrupted_write(std::filesystem::path(folder) / ordered.written.files.front().first, streams);
   write_changed_files(new_files_of(ordered.written, folder));
   tell_next_steps(ordered, folder, streams);
   tell_demands(arguments, ordered.written, streams);

@@ -20,10 +20,10 @@
 #include "cli/input_text.hpp"
 #include "cli/judged_input.hpp"
 #include "cli/lint_steps.hpp"
-#include "cli/one_file.hpp"
 #include "cli/recipe_files.hpp"
 #include "cli/stacks_in_folder.hpp"
 #include "cli/today.hpp"
+#include "cli/write_files.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/lint/baseline.hpp"
 #include "planner/commands/lint/found_files.hpp"
@@ -96,7 +96,7 @@ struct Reading {
     if (!missing && !sources.contains(name) && !known.emplace(real, name).second && once) return;
     try {
       refuse_link_out(path, root);
-      if (rewrites) undo_interrupted_write(path);
+      if (rewrites) undo_interrupted_write(path, streams);
       if (!sources.contains(name)) keep(name, open_input(path, streams.in));
       names.push_back(name);
     } catch (const Error& error) {  // go on with the other files

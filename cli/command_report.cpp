@@ -95,7 +95,7 @@ ExitCode command(const ReportArguments& given, Streams& streams) {
   check_options(given);
   ReportArguments arguments = given;
   const std::string folder = replace_folder_by_stacks(arguments, streams);
-  if (arguments.fix) undo_interrupted_fixes(arguments);
+  if (arguments.fix) undo_interrupted_fixes(arguments, streams);
   try {
     JudgedInput input = read_judged_input(arguments.spec, arguments.swarm, arguments.root, streams);
     input.typed.folder = folder;

@@ -1,10 +1,11 @@
 // This file implements the command `suggest`, which prints the best layout of the managers and of each data quorum, or
 // writes that layout into the spec.
+#include "cli/changed_files.hpp"
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/input_text.hpp"
 #include "cli/judged_input.hpp"
-#include "cli/one_file.hpp"
+#include "cli/write_files.hpp"
 #include "planner/commands/pipeline/suggest.hpp"
 
 namespace cli {
@@ -16,7 +17,7 @@ ExitCode command(const SuggestArguments& arguments, Streams& streams) {
         !arguments.swarm.stacks.empty())
       throw Error(ExitCode::bad_input,
                   "--write needs a spec in a file, and no other file; --format toml prints the suggested spec");
-    undo_interrupted_write(arguments.spec);
+    undo_interrupted_write(arguments.spec, streams);
     before = open_input(arguments.spec, streams.in);
   }
   const JudgedInput input = read_judged_input(arguments.spec, arguments.swarm, arguments.root, streams);
@@ -29,7 +30,9 @@ ExitCode command(const SuggestArguments& arguments, Streams& streams) {
       {arguments.format, arguments.write, arguments.new_site, streams.columns_out.value_or(planner::text::kPageWidth)});
   if (!suggested.errors.empty()) return report_invalid(suggested.errors, read, streams);
   const bool changed = before && suggested.spec != before->text;
-  if (changed) rewrite_text(arguments.spec, *before, planner::intake::with_line_ends(suggested.spec, before->form));
+  if (changed)
+    write_changed_files(std::vector<ChangedFile>{
+        {arguments.spec, before, planner::intake::with_line_ends(suggested.spec, before->form)}});
   if (arguments.format == "json")
     print(streams, suggested.content);
   else

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "cli/console/error.hpp"
+#include "cli/platform/platform.hpp"
 
 namespace cli {
 namespace {
@@ -18,6 +19,12 @@ namespace {
 mode_t mode_for(mode_t mode, const Use& use) {
   if (use.executable) mode |= (mode & 0444) >> 2;
   return use.secret ? mode & 0700 : mode;
+}
+
+/// Only root may give a file away, and others only to their own groups. What is not permitted stays as it is.
+void copy_owner(const struct stat& from, int to) {
+  [[maybe_unused]] const int group = fchown(to, static_cast<uid_t>(-1), from.st_gid);
+  [[maybe_unused]] const int user = fchown(to, from.st_uid, static_cast<gid_t>(-1));
 }
 
 /// The missing folders of the path, outermost first.
@@ -62,6 +69,10 @@ std::optional<struct stat> look_at(const std::filesystem::path& path) {
   return std::nullopt;
 }
 
+void refuse_existing(const std::string& path) {
+  if (look_at(path)) throw Error(ExitCode::machine, fmt::format("{}: exists already and was not changed", path));
+}
+
 std::filesystem::path real_path_of(const std::string& path) {
   std::error_code failed;
   std::filesystem::path place = std::filesystem::absolute(path, failed);
@@ -95,6 +106,10 @@ struct stat put(const std::string& path, std::string_view content, const Use& us
   OpenFile file(
       open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, known ? 0600 : mode_for(0666, use)));
   if (file.number < 0 || !write_all(file.number, content)) fail(place, "cannot be written");
+  if (known && !use.secret) {
+    copy_owner(*like, file.number);
+    copy_attributes(place, path);
+  }
   if (known && fchmod(file.number, mode_for(like->st_mode & 0777, use)) != 0)
     fail(place, "cannot be given its permissions");
   if (fsync(file.number) != 0 && errno != EINVAL) fail(place, "cannot be written");

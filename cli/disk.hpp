@@ -16,6 +16,9 @@ namespace cli {
 /// What lstat tells of the path itself, not of what a link points to. Returns nullopt if the path does not exist.
 std::optional<struct stat> look_at(const std::filesystem::path& path);
 
+/// Throws if anything exists at `path`.
+void refuse_existing(const std::string& path);
+
 /// The absolute path without symbolic links. Its end need not exist.
 std::filesystem::path real_path_of(const std::string& path);
 
@@ -28,8 +31,8 @@ struct Use {
   bool secret = false;      // for its owner alone
 };
 
-/// Writes a new file and waits until the disk has it. `like`: an existing file whose permissions it takes; without one
-/// the umask decides. `place`: its final path, for messages.
+/// Writes a new file and waits until the disk has it. `place`: its final path. `like`: the file that is there, whose
+/// permissions it takes, and unless it is secret also its owner and attributes; without one the umask decides.
 struct stat put(const std::string& path, std::string_view content, const Use& use,
                 const std::optional<struct stat>& like, const std::string& place);
 

@@ -8,7 +8,6 @@
 #include "cli/console/colours.hpp"
 #include "cli/console/error.hpp"
 #include "cli/input.hpp"
-#include "cli/one_file.hpp"
 #include "planner/input/intake/encoding.hpp"
 #include "planner/input/intake/large_dump.hpp"
 #include "planner/input/live/dump_files.hpp"
@@ -124,11 +123,6 @@ void require_kind(const std::string& name, std::string_view text, planner::intak
 void require_rewritable(const std::string& path, const Input& before) {
   if (const std::string why = planner::intake::why_not_rewritable(before.form); !why.empty())
     throw Error(ExitCode::bad_input, Message("{}: was not changed, because {}", path, why));
-}
-
-void rewrite_text(const std::string& path, const Input& before, const std::string& text) {
-  require_rewritable(path, before);
-  rewrite_file(path, planner::intake::with_mark(before.text, before.form), planner::intake::with_mark(text, before.form));
 }
 
 }  // namespace cli

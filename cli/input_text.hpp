@@ -47,8 +47,4 @@ void require_kind(const std::string& name, std::string_view text, planner::intak
 /// Throws Error with exit code 2 if rewriting the file would lose content, such as lines that cleaning skipped.
 void require_rewritable(const std::string& path, const Input& before);
 
-/// Replaces the file, which was read as `before`, and keeps its mark. Throws Error with exit code 2 if
-/// require_rewritable refuses the file, and with exit code 3 if the file cannot be written.
-void rewrite_text(const std::string& path, const Input& before, const std::string& text);
-
 }  // namespace cli

@@ -12,7 +12,7 @@
 #include "cli/console/error.hpp"
 #include "cli/input_text.hpp"
 #include "cli/lint_steps.hpp"
-#include "cli/one_file.hpp"
+#include "cli/write_files.hpp"
 #include "planner/base/text/wording.hpp"
 
 namespace cli {
@@ -35,7 +35,7 @@ void write_baseline(const std::string& file, const std::vector<planner::text::Fi
     if (!errors.empty()) report_invalid(errors, run.sources, streams);
     return tell(streams, "{}: not written, because not every file could be judged\n", file);
   }
-  undo_interrupted_write(file);
+  undo_interrupted_write(file, streams);
   std::error_code failed;
   if (fs::is_regular_file(file, failed) &&
       planner::lint::wrong_line(open_input(file, streams.in).text) != 0)
@@ -44,7 +44,7 @@ void write_baseline(const std::string& file, const std::vector<planner::text::Fi
         fmt::format("{}: is not a baseline and was not changed; --write-baseline needs the name of a new file", file));
   const Renamed renamed = with_relative_names(folder_of(file), findings, run.sources);
   const std::string text = planner::lint::print_baseline(renamed.findings, renamed.sources);
-  write_file(file, text, false, true);
+  write_file({.path = file, .content = text, .replace = true}, streams);
   const auto known = std::ranges::count(text, '\n') - 1;
   tell(streams, "wrote {}: {}\n", file, planner::text::counted(static_cast<int>(known), "known finding"));
 }

@@ -12,7 +12,7 @@
 #include "cli/console/error.hpp"
 #include "cli/input_files.hpp"
 #include "cli/lint_steps.hpp"
-#include "cli/one_file.hpp"
+#include "cli/write_files.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/lint/findings.hpp"
 
@@ -104,7 +104,7 @@ void print_findings(const std::vector<FormatAndFile>& outputs, const planner::li
     if (file.empty())
       print(streams, text);
     else
-      write_file(file, text, false, true);
+      write_file({.path = file, .content = text, .replace = true}, streams);
     if (const std::string less = planner::lint::left_out_by(format, linted.findings); !less.empty() && !quiet)
       tell(streams, "swarmplan: {}; the output has all\n", less);
   }

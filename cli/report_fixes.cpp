@@ -13,8 +13,8 @@
 #include "cli/fail_on.hpp"
 #include "cli/input_text.hpp"
 #include "cli/lint_steps.hpp"
-#include "cli/one_file.hpp"
 #include "cli/other_environments.hpp"
+#include "cli/write_files.hpp"
 #include "planner/commands/report_fix/fix_project.hpp"
 #include "planner/output/report/fixed_story.hpp"
 
@@ -34,12 +34,12 @@ class FixRun {
  public:
   FixRun(const JudgedInput& input, const ReportArguments& arguments, Streams& streams) : streams_(streams) {
     planner::model::InputFiles files = input.files(read_, arguments.variables, arguments.places, arguments.root);
-    if (has_lint_settings(input.layout.name, read_, streams, files.read)) files.typed.lint = " --no-config";
-    if (arguments.fix)  // The compose files of a spec may be half written too.
-      files.read = [read = files.read](const std::string& path) {
-        undo_interrupted_write(path);
+    if (arguments.fix)  // An interrupted run may have changed only the files that a spec names.
+      files.read = [read = files.read, &streams](const std::string& path) {
+        undo_interrupted_write(path, streams);
         return read(path);
       };
+    if (has_lint_settings(input.layout.name, read_, streams, files.read)) files.typed.lint = " --no-config";
     const Patience patience(streams, "trying edits", std::chrono::seconds(2));
     fixed = planner::report_fix::fix_project(
         {input.layout.name, input.layout.text, std::move(files)},
@@ -109,10 +109,10 @@ ExitCode print_report_fixes(const JudgedInput& input, const ReportArguments& arg
   return run.lacks_services() ? ExitCode::bad_input : exit_code_of_check(files.empty());
 }
 
-void undo_interrupted_fixes(const ReportArguments& arguments) {
-  const auto undo = [](const std::string& file) {
-    undo_interrupted_write(file);
-    for (const std::string& recipe : recipe_files_of("", file)) undo_interrupted_write(recipe);
+void undo_interrupted_fixes(const ReportArguments& arguments, Streams& streams) {
+  const auto undo = [&](const std::string& file) {
+    undo_interrupted_write(file, streams);
+    for (const std::string& recipe : recipe_files_of("", file)) undo_interrupted_write(recipe, streams);
   };
   undo(arguments.spec);
   for (const std::string& file : arguments.swarm.parts) undo(file);

@@ -12,8 +12,8 @@ namespace cli {
 /// Prints the patch for --diff. Returns exit code 1 if the patch has edits.
 ExitCode print_report_fixes(const JudgedInput& input, const ReportArguments& arguments, Streams& streams);
 
-/// Repairs the files of the command line that an interrupted --fix has left half written.
-void undo_interrupted_fixes(const ReportArguments& arguments);
+/// Undoes an interrupted --fix of the files on the command line.
+void undo_interrupted_fixes(const ReportArguments& arguments, Streams& streams);
 
 /// Writes the fixed files. Normally it then prints the short report and returns the exit code. With --details, --quiet
 /// or a format other than text, it returns nullopt, and the caller must print the report. For that purpose `input` gets

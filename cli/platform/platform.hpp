@@ -20,8 +20,8 @@ bool exchange_files(const std::string& one, const std::string& other);
 /// Renames a file unless `to` exists, in one step. Returns false, with the reason in errno, if nothing has changed.
 bool rename_unless_taken(const std::string& from, const std::string& to);
 
-/// Copies the extended attributes, including access control lists. Returns false if `to` refuses one of them.
-bool copy_attributes(const std::string& from, const std::string& to);
+/// Copies the extended attributes, including access control lists. Leaves out those that `to` refuses.
+void copy_attributes(const std::string& from, const std::string& to);
 
 /// Returns true for a file of the kernel's proc or sysfs, wherever that is mounted.
 bool is_on_kernel_file_system(const std::string& path);

@@ -7,7 +7,6 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-#include <cerrno>
 #include <csignal>
 #include <cstdio>
 #include <cstring>
@@ -25,15 +24,14 @@ bool rename_unless_taken(const std::string& from, const std::string& to) {
   return renameat2(AT_FDCWD, from.c_str(), AT_FDCWD, to.c_str(), RENAME_NOREPLACE) == 0;
 }
 
-bool copy_attributes(const std::string& from, const std::string& to) {
+void copy_attributes(const std::string& from, const std::string& to) {
   std::string names(XATTR_LIST_MAX, '\0'), value(XATTR_SIZE_MAX, '\0');
   const ssize_t listed = listxattr(from.c_str(), names.data(), names.size());
-  if (listed < 0) return errno == ENOTSUP;
+  if (listed < 0) return;
   for (const char* name = names.data(); name < names.data() + listed; name += std::strlen(name) + 1) {
     const ssize_t size = getxattr(from.c_str(), name, value.data(), value.size());
-    if (size < 0 || setxattr(to.c_str(), name, value.data(), static_cast<std::size_t>(size), 0) != 0) return false;
+    if (size >= 0) setxattr(to.c_str(), name, value.data(), static_cast<std::size_t>(size), 0);
   }
-  return true;
 }
 
 bool is_on_kernel_file_system(const std::string& path) {

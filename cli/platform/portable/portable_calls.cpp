@@ -22,9 +22,8 @@ bool exchange_files(const std::string& /*one*/, const std::string& /*other*/) { 
 
 bool rename_unless_taken(const std::string& /*from*/, const std::string& /*to*/) { return unsupported(); }
 
-// POSIX has no extended attributes. Writing every file in place would keep them, but a kill could then leave it half
-// written.
-bool copy_attributes(const std::string& /*from*/, const std::string& /*to*/) { return true; }
+// POSIX has no extended attributes.
+void copy_attributes(const std::string& /*from*/, const std::string& /*to*/) {}
 
 bool is_on_kernel_file_system(const std::string& /*path*/) { return false; }
 

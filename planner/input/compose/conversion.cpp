@@ -107,7 +107,8 @@ void Conversion::error(const yaml::YamlValue& at, std::string_view path, std::st
          .message = {std::string(path), message},
          .file = file_of(at.where),
          .where = at.where,
-         .help = help.empty() ? "`swarmplan schema compose` lists every key and its form" : std::move(help)});
+         .help = help.empty() ? "`swarmplan schema compose` lists every key and its form" : help,
+         .has_lines = help.find('\n') != std::string::npos});
 }
 
 }  // namespace planner::compose

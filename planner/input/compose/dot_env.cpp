@@ -92,7 +92,8 @@ Profiles find_profiles(Conversion& conversion) {
     conversion.errors.push_back({.rule = "invalid-syntax",
                                  .message = fmt::format("{} may choose profiles, but {}", profiles.file, reading.why),
                                  .file = conversion.source.files.back(),
-                                 .help = reading.fix});
+                                 .help = reading.fix,
+                                 .has_lines = true});
   for (const docker::EnvLine& line : docker::read_env_file(*reading.text).lines)
     if (line.name == kProfilesVariable && line.value) profiles.names = profiles_in(*line.value);
   return profiles;

@@ -62,7 +62,8 @@ std::optional<yaml::YamlValue> read_file(Conversion& conversion, const model::Co
          .where = file.where,
          .help = !reading.fix.empty() ? reading.fix
                  : reading.absent     ? "paths are relative to the spec"
-                                      : "name a file of at most 4 MiB that can be read"});
+                                      : "name a file of at most 4 MiB that can be read",
+         .has_lines = reading.text.has_value()});
     return std::nullopt;
   }
   yaml::YamlReading yaml = yaml::read_yaml(*reading.text, shown);

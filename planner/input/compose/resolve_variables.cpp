@@ -33,7 +33,8 @@ void read_files_of_spec(Conversion& conversion, const model::StackSource& stack,
          .message = fmt::format("env_file: {} cannot be read: {}", shown, why),
          .file = conversion.source.files.front(),
          .where = file.where,
-         .help = reading.fix.empty() ? "name a file with one NAME=value on each line" : reading.fix});
+         .help = reading.fix.empty() ? "name a file with one NAME=value on each line" : reading.fix,
+         .has_lines = reading.text && !reading.fix.empty()});
   }
 }
 

@@ -1,4 +1,5 @@
-// Removes the byte order mark and colours, and then skips the text around the content, depending on the kind of content.
+// Removes the byte order mark and colours, and then skips the text around the content, depending on the kind of
+// content.
 #include "planner/input/intake/take_in.hpp"
 
 #include <fmt/format.h>

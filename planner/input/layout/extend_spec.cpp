@@ -50,7 +50,8 @@ Bases read_bases(toml_text::TomlReading& spec, std::string_view file, const mode
                                .message = "extends: " + reading.why,
                                .file = std::string(file),
                                .where = range_of(*named),
-                               .help = reading.fix});
+                               .help = reading.fix,
+                               .has_lines = reading.fix.find('\n') != std::string::npos});
       spec.complete = false;
       break;
     }

@@ -118,7 +118,7 @@ struct InFolder {
 
 }  // namespace
 
-TEST_CASE_FIXTURE(InFolder, "changed files keep their mode, links, attributes and encoding") {
+TEST_CASE_FIXTURE(InFolder, "changed files keep their mode, symbolic links, attributes and mark") {
   save("mode.yml", "a: old\n");
   fs::permissions("mode.yml", fs::perms(0640));
   const bool got_attribute = add_attribute("mode.yml");
@@ -136,7 +136,7 @@ TEST_CASE_FIXTURE(InFolder, "changed files keep their mode, links, attributes an
                                                      {"./mode.yml", "a: new\n"},
                                                      {"./sub", "folder"},
                                                      {"./sub/one.yml", "a: 1\n"},
-                                                     {"./two.yml", "a: 1\n"},
+                                                     {"./two.yml", "a: old\n"},
                                                      {"./with-mark.yml", "\xEF\xBB\xBFnew\r\n"}});
   CHECK(fs::status("mode.yml").permissions() == fs::perms(0640));
   CHECK(fs::status("db/a/stack.yml").permissions() == fs::perms(0600));
@@ -165,7 +165,7 @@ TEST_CASE_FIXTURE(InFolder, "one file that is refused keeps all others from chan
   }
   SUBCASE("a file is in the place of a folder") {
     files.push_back({"a.yml/c.yml", std::nullopt, "x\n"});
-    expected = "a.yml: cannot be created: Not a directory";
+    expected = fs::canonical("a.yml").string() + ": cannot be created as a folder: Not a directory";
   }
   SUBCASE("something would be lost") {
     files.back().before->form.coloured_line = 1;
@@ -180,7 +180,7 @@ TEST_CASE_FIXTURE(InFolder, "two names of one file are refused unless they get t
   save("a.yml", "a: old\n");
   fs::create_symlink("a.yml", "soft.yml");
   fs::create_hard_link("a.yml", "hard.yml");
-  for (const std::string name : {"./a.yml", "soft.yml", "hard.yml"}) {
+  for (const std::string name : {"./a.yml", "soft.yml"}) {
     const Files files{changed("a.yml"), changed(name, "other")};
     CHECK(refusal_of(files).starts_with("a.yml and " + name + " are the same file"));
     CHECK_THROWS_AS(patch_of(files), Error);

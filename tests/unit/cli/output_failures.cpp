@@ -26,15 +26,17 @@
 #include <map>
 #include <new>
 #include <set>
+#include <sstream>
 #include <string>
 #include <vector>
 
 #include "cli/changed_files.hpp"
 #include "cli/console/error.hpp"
-#include "cli/one_file.hpp"
 #include "cli/output_files.hpp"
 #include "cli/platform/platform.hpp"
+#include "cli/run.hpp"
 #include "cli/transaction.hpp"
+#include "cli/write_files.hpp"
 #include "tests/support/random_cases.hpp"
 
 namespace fs = std::filesystem;
@@ -154,10 +156,6 @@ int fsync(int file) {
   if (fstat(file, &info) == 0 && S_ISDIR(info.st_mode)) names_synced = true;
   return 0;
 }
-int ftruncate(int file, off_t size) noexcept {
-  static const auto real = next<int(int, off_t)>("ftruncate");
-  return refuses(write_it) ? -1 : real(file, size);
-}
 int fchmod(int file, mode_t mode) noexcept {
   static const auto real = next<int(int, mode_t)>("fchmod");
   return refuses(write_it) ? -1 : real(file, mode);
@@ -174,13 +172,13 @@ char* mkdtemp(char* pattern) noexcept {
   static const auto real = next<char*(char*)>("mkdtemp");
   return refuses(make) ? nullptr : real(pattern);
 }
-int link(const char* from, const char* to) noexcept {
-  static const auto real = next<int(const char*, const char*)>("link");
+int linkat(int from_folder, const char* from, int to_folder, const char* to, int flags) noexcept {
+  static const auto real = next<int(int, const char*, int, const char*, int)>("linkat");
   if (no_hard_links) {
     errno = EPERM;
     return -1;
   }
-  return refuses(rename_it) ? -1 : real(from, to);
+  return refuses(rename_it) ? -1 : real(from_folder, from, to_folder, to, flags);
 }
 int rename(const char* from, const char* to) noexcept {
   static const auto real = next<int(const char*, const char*)>("rename");
@@ -343,15 +341,21 @@ bool ends_at_call(const Scene& scene, const fs::path& root, long k) {
 
 const std::vector<std::string> kInOrderOfWriting{"new/db/stack.yml", "first.yml", "sub/second.yml", "third.yml"};
 
-/// With `hard_links` the first file shrinks in place, and the second grows in place.
-Scene several_files(bool hard_links) {
-  const auto prepare = [hard_links](const fs::path& root) {
+void write_one(const cli::FileWrite& file) { cli::write_files({&file, 1}); }
+
+/// Does what a command does before it reads a file that it may rewrite. Returns what it says.
+std::string undo_before_reading(const fs::path& file) {
+  std::stringstream said;
+  cli::Streams streams{said, said, said};
+  cli::undo_interrupted_write(file, streams);
+  return said.str();
+}
+
+Scene several_files() {
+  const auto prepare = [](const fs::path& root) {
     fs::create_directory(root / "sub");
     for (const char* name : {"first.yml", "sub/second.yml", "third.yml"}) write(root / name, "the old text\n");
     fs::create_symlink("third.yml", root / "link.yml");
-    if (!hard_links) return;
-    fs::create_hard_link(root / "first.yml", root / "first-too.yml");
-    fs::create_hard_link(root / "sub/second.yml", root / "second-too.yml");
   };
   const auto act = [](const fs::path& root) {
     const planner::intake::Input old{"the old text\n"};
@@ -360,7 +364,7 @@ Scene several_files(bool hard_links) {
                                                            {root / "new/db/stack.yml", std::nullopt, "new\n", true},
                                                            {root / "link.yml", old, "linked\n"}});
   };
-  return {hard_links ? "several files, two with hard links" : "several files", nullptr, prepare, act};
+  return {"several files", nullptr, prepare, act};
 }
 
 std::vector<Scene> scenes() {
@@ -368,7 +372,7 @@ std::vector<Scene> scenes() {
     return [where, force](const fs::path& root) { cli::write_artifacts((root / where).string(), kNew, force); };
   };
   const auto format = [](const fs::path& root) {
-    cli::rewrite_file((root / "spec.toml").string(), "the old text\n", "[a]\n");
+    write_one({root / "spec.toml", "[a]\n", {}, true, "the old text\n"});
   };
   const auto with_hard_link = [](const char* text) {
     return [text](const fs::path& root) {
@@ -394,16 +398,13 @@ std::vector<Scene> scenes() {
        },
        plan("plan", true)},
       {"one file, new", nullptr, [](const fs::path&) {},
-       [](const fs::path& root) { cli::write_file((root / "spec.toml").string(), "[a]\n", false, false); }},
+       [](const fs::path& root) { write_one({root / "spec.toml", "[a]\n"}); }},
       {"one file, replaced", nullptr, [](const fs::path& root) { write(root / "spec.toml", "old\n"); },
-       [](const fs::path& root) { cli::write_file((root / "spec.toml").string(), "[a]\n", false, true); }},
+       [](const fs::path& root) { write_one({root / "spec.toml", "[a]\n", {}, true}); }},
       {"one file, read and rewritten", nullptr,
        [](const fs::path& root) { write(root / "spec.toml", "the old text\n"); }, format},
-      {"one file with a hard link, which shrinks", nullptr, with_hard_link("the old text\n"), format},
-      {"one file with a hard link, which grows", nullptr, with_hard_link("old\n"),
-       [](const fs::path& root) { cli::write_file((root / "spec.toml").string(), "a longer text\n", false, true); }},
-      several_files(false),
-      several_files(true),
+      {"one file with a hard link", nullptr, with_hard_link("the old text\n"), format},
+      several_files(),
   };
 }
 
@@ -447,14 +448,55 @@ long rounds(const Scene& scene, Refusal refusal, End expected,
   }
 }
 
-/// Does what the message asks for if a file that was written in place did not get its old text back.
-void restore_from_copy(const fs::path& path) {
-  struct stat info {};
-  REQUIRE(stat(path.c_str(), &info) == 0);
-  const std::string copies = path.string() + ".swarmplan-" + std::to_string(info.st_ino);
-  if (!fs::exists(copies + "-old")) return;
-  write(path, text_of(copies + "-old"));
-  cli::undo_interrupted_write(path);
+/// Runs the program in `root`, and returns its exit code.
+int run_in(const fs::path& root, const std::vector<std::string>& arguments) {
+  const fs::path before = fs::current_path();
+  fs::current_path(root);
+  std::stringstream in, out;
+  const int code = cli::run(arguments, {in, out, out});
+  fs::current_path(before);
+  return code;
+}
+
+/// The commands that write files of the user. `report --fix` changes files in three folders, one of them new.
+std::vector<Scene> commands() {
+  const auto project = [](const fs::path& root) {
+    fs::create_directory(root / "app");
+    write(root / "cluster.toml",
+          "[fra]\na={managers=1,workers=1}\nb={managers=1,workers=1}\nc={managers=1,workers=1}\n"
+          "[goals]\napplication={zone=1}\n[stack]\ncompose='app/compose.yml'\n"
+          "[services.db]\nwhere='node.hostname == fra-a-worker-1'\n");
+    write(root / "app/compose.yml",
+          "services:\n  web:\n    image: web:1\n    environment: {URL: 'postgres://postgres@db/shop'}\n"
+          "    deploy: {replicas: 2}\n  db:\n    image: postgres:17\n    environment: {POSTGRES_PASSWORD: made-up}\n"
+          "    volumes: ['data:/var/lib/postgresql/data']\nvolumes:\n  data:\n");
+  };
+  const auto stacks = [](const fs::path& root) {
+    for (const char* folder : {"a", "b\nc"}) {
+      fs::create_directory(root / folder);
+      write(root / folder / "stack.yml", "services:\n  web:\n    image: web:1\n    environment:\n      PRICE: 5$\n");
+    }
+  };
+  const auto command = [](const std::vector<std::string>& arguments) {
+    return [arguments](const fs::path& root) { run_in(root, arguments); };
+  };
+  return {{"report --fix", nullptr, project, command({"report", "--fix"})},
+          {"lint --fix", nullptr, stacks, command({"lint", "--fix", "."})},
+          {"fmt --write", nullptr, project, command({"fmt", "--write"})},
+          {"lint --write-baseline", nullptr, stacks, command({"lint", "a", "--write-baseline", "known.txt"})},
+          {"diagram -o", nullptr, project, command({"diagram", "-o", "cluster.svg"})},
+          {"init --recipe", nullptr, [](const fs::path&) {}, command({"init", "--recipe", "redis"})}};
+}
+
+/// Ends the change of several files after the first that it replaces.
+void interrupt_several_files(const fs::path& root) {
+  for (long k = 1;; ++k) {
+    several_files().prepare(root);
+    REQUIRE(ends_at_call(several_files(), root, k));
+    if (text_of(root / "first.yml") == "short\n") return;
+    fs::remove_all(root);
+    fs::create_directory(root);
+  }
 }
 
 constexpr unsigned kCalls = look | read_it | make | write_it | rename_it;
@@ -544,10 +586,8 @@ TEST_CASE("a process that ends while it replaces a file leaves the old or the ne
       ended = ends_at_call(scene, folder.path, k);
       Tree tree = tree_of(folder.path);
       littered = littered || tree.size() > states.before.size();
-      if (!tree.contains("other.toml"))  // only a file that is written in place is ever half written
-        CHECK(
-            (tree["spec.toml"] == states.before.at("spec.toml") || tree["spec.toml"] == states.after.at("spec.toml")));
-      cli::undo_interrupted_write((folder.path / "spec.toml").string());
+      CHECK((tree["spec.toml"] == states.before.at("spec.toml") || tree["spec.toml"] == states.after.at("spec.toml")));
+      undo_before_reading(folder.path / "spec.toml");
       if (tree_of(folder.path) == states.before) scene.act(folder.path);
       CHECK(tree_of(folder.path) == states.after);
     }
@@ -555,41 +595,106 @@ TEST_CASE("a process that ends while it replaces a file leaves the old or the ne
   }
 }
 
-TEST_CASE("a process that ends among several files has changed them in their order, new files first") {
+TEST_CASE("a process that ends among several files has changed them in their order, and is undone from any folder") {
+  const Scene scene = several_files();
   for (const bool plain : {false, true}) {
     plain_rename = plain;
-    for (const bool hard_links : {false, true}) {
-      const Scene scene = several_files(hard_links);
-      States states = states_of(scene);
-      std::set<std::size_t> counts;
+    States states = states_of(scene);
+    std::set<std::size_t> counts;
+    bool ended = true;
+    for (long k = 1; ended; ++k) {
+      CAPTURE(k);
+      const Folder folder;
+      scene.prepare(folder.path);
+      ended = ends_at_call(scene, folder.path, k);
+      Tree tree = tree_of(folder.path);
+      std::size_t changed = 0;
+      for (const std::string& name : kInOrderOfWriting) {
+        changed += tree[name] == states.after[name];
+        CHECK((tree[name] == states.after[name] || tree[name] == states.before[name]));
+      }
+      counts.insert(changed);
+      for (std::size_t i = 0; i < changed; ++i) CHECK(tree[kInOrderOfWriting[i]] == states.after[kInOrderOfWriting[i]]);
+
+      const std::string said = undo_before_reading(folder.path / kInOrderOfWriting[static_cast<std::size_t>(k) % 4]);
+      if (changed > 0 && changed < kInOrderOfWriting.size()) CHECK(said.find("was interrupted") != std::string::npos);
+      tree = tree_of(folder.path);
+      const Tree& whole = changed > 0 && said.empty() ? states.after : states.before;
+      for (const std::string& name : kInOrderOfWriting) CHECK(tree[name] == whole.at(name));
+    }
+    CHECK(counts.size() == kInOrderOfWriting.size() + 1);
+  }
+  plain_rename = false;
+}
+
+TEST_CASE("after a command has ended at any call, the same command gives the whole result") {
+  for (const bool plain : {false, true}) {
+    plain_rename = plain;
+    for (const Scene& scene : commands()) {
+      CAPTURE(scene.name);
+      const States states = states_of(scene);
       bool ended = true;
-      for (long k = 1; ended; ++k) {
+      for (long k = 1; ended; k = call_after(k)) {
         CAPTURE(k);
         const Folder folder;
         scene.prepare(folder.path);
         ended = ends_at_call(scene, folder.path, k);
-        for (const std::string& name : kInOrderOfWriting) cli::undo_interrupted_write(folder.path / name);
-        Tree tree = tree_of(folder.path);
-        std::size_t changed = 0;
-        for (const std::string& name : kInOrderOfWriting) {
-          changed += tree[name] == states.after[name];
-          CHECK((tree[name] == states.after[name] || tree[name] == states.before[name]));
-        }
-        counts.insert(changed);
-        if (changed > 0) CHECK(tree["new/db/stack.yml"] == states.after["new/db/stack.yml"]);
-        for (const auto& entry : tree) CHECK((states.after.contains(entry.first) || entry.first.starts_with("new/")));
-        // A file that shrinks in place is complete only at the end.
-        for (std::size_t i = 0; i < changed && !hard_links; ++i)
-          CHECK(tree[kInOrderOfWriting[i]] == states.after[kInOrderOfWriting[i]]);
+        scene.act(folder.path);
+        CHECK(tree_of(folder.path) == states.after);
       }
-      CHECK(counts.size() == kInOrderOfWriting.size() + 1);
     }
   }
   plain_rename = false;
 }
 
+TEST_CASE("a process that ends while it undoes an interrupted change leaves that to the next") {
+  const Scene undoing{"undoing", nullptr, {}, [](const fs::path& root) { undo_before_reading(root / "first.yml"); }};
+  const Tree before = states_of(several_files()).before;
+  const Folder folder;
+  interrupt_several_files(folder.path);
+  for (long k = 1; ends_at_call(undoing, folder.path, k);) ++k;
+  for (const std::string& name : kInOrderOfWriting) undo_before_reading(folder.path / name);
+  CHECK(without_empty_folders(tree_of(folder.path)) == before);
+}
+
+TEST_CASE("an interrupted change is not undone if one of its files was edited since, and the old text stays") {
+  const Folder folder;
+  interrupt_several_files(folder.path);
+  write(folder.path / "first.yml", "my edit\n");
+  const Tree edited = tree_of(folder.path);
+  CHECK_THROWS_WITH(undo_before_reading(folder.path / "sub/second.yml"), doctest::Contains("first.yml: was edited"));
+  CHECK(tree_of(folder.path) == edited);
+  fs::remove_all(folder.path / ".swarmplan-journal");  // as the message says
+  undo_before_reading(folder.path / "sub/second.yml");
+  CHECK(text_of(folder.path / "first.yml") == "my edit\n");
+  CHECK_FALSE(fs::exists(folder.path / "sub/.swarmplan-journal"));
+}
+
+TEST_CASE("a file stays if its old text was deleted from the journal") {
+  const Folder folder;
+  interrupt_several_files(folder.path);
+  REQUIRE(fs::remove(folder.path / ".swarmplan-journal" / (cli::kUsesLinux ? "first.yml.swap" : "first.yml.old")));
+  undo_before_reading(folder.path / "first.yml");
+  CHECK(text_of(folder.path / "first.yml") == "short\n");
+}
+
+TEST_CASE("--fix on a full or read-only disk exits with 3 and changes nothing") {
+  const Scene scene = commands().front();
+  const Folder folder;
+  scene.prepare(folder.path);
+  const Tree before = tree_of(folder.path);
+  const Refusal full{make, 8, true, ENOSPC}, read_only{make | rename_it | remove_it, 1, true, EROFS};
+  for (const Refusal& refusal : {full, read_only}) {
+    watch = {true, refusal, 0, 0, 0, 0, nullptr, false};
+    const int code = run_in(folder.path, {"report", "--fix"});
+    watch.on = false;
+    CHECK(code == 3);
+    CHECK(tree_of(folder.path) == before);
+  }
+}
+
 TEST_CASE("a signal at any call ends the process when several files are all old or all new") {
-  const Scene scene = several_files(true);
+  const Scene scene = several_files();
   const States states = states_of(scene);
   for (const int signal : {SIGINT, SIGTERM, SIGHUP}) {
     const auto handler = std::signal(signal, SIG_DFL);
@@ -612,10 +717,10 @@ TEST_CASE("a signal at any call ends the process when several files are all old 
 }
 
 TEST_CASE("if a change of several files cannot be undone, the message says where the old text is") {
-  const Scene scene = several_files(false);
+  const Scene scene = several_files();
   const Folder folder;
   scene.prepare(folder.path);
-  watch = {true, {rename_it, 3, true, EROFS}, 0, 0, 0, 0, nullptr, false};
+  watch = {true, {rename_it, cli::kUsesLinux ? 4 : 5, true, EROFS}, 0, 0, 0, 0, nullptr, false};
   std::string message;
   try {
     scene.act(folder.path);
@@ -624,9 +729,10 @@ TEST_CASE("if a change of several files cannot be undone, the message says where
   }
   watch.on = false;
   CAPTURE(message);
-  const std::string words = "first.yml back from ";
-  REQUIRE(message.find(words) != std::string::npos);
-  CHECK(text_of(message.substr(message.find(words) + words.size())) == "the old text\n");
+  CHECK(message.find("are in " + (folder.path / ".swarmplan-journal").string()) != std::string::npos);
+  CHECK(text_of(folder.path / "first.yml") == "short\n");
+  undo_before_reading(folder.path / "first.yml");
+  CHECK(text_of(folder.path / "first.yml") == "the old text\n");
 }
 
 TEST_CASE("the folder is synced after the last change of a name") {
@@ -637,12 +743,13 @@ TEST_CASE("the folder is synced after the last change of a name") {
   }
 }
 
-TEST_CASE("a new file is written where there are no hard links, also with only a plain rename") {
+TEST_CASE("a file is created and replaced where there are no hard links, also with only a plain rename") {
   for (const bool only_rename : {false, true}) {
     const Folder folder;
     no_hard_links = true;
     watch = {true, {}, 0, 0, 0, 0, nullptr, only_rename};
-    CHECK_NOTHROW(cli::write_file((folder.path / "spec.toml").string(), "[a]\n", false, false));
+    CHECK_NOTHROW(write_one({folder.path / "spec.toml", "old\n"}));
+    CHECK_NOTHROW(write_one({folder.path / "spec.toml", "[a]\n", {}, true, "old\n"}));
     watch.on = no_hard_links = false;
     CHECK(text_of(folder.path / "spec.toml") == "[a]\n");
   }
@@ -695,13 +802,6 @@ TEST_CASE("a full disk leaves the old state") {
       int old = 0;
       rounds(scene, {make | write_it, 0, true, reason}, End::refused, [&](const fs::path& root, End end, long) {
         old += end == End::refused;
-        if (states.before.contains("other.toml") && end == End::refused) {  // putting the old text back may fail too
-          cli::undo_interrupted_write((root / "spec.toml").string());
-          if (tree_of(root) == states.after) return;
-        }
-        if (states.before.contains("first-too.yml") && tree_of(root) != states.after) {  // here as well
-          for (const char* name : {"first.yml", "sub/second.yml"}) restore_from_copy(root / name);
-        }
         CHECK(tree_of(root) == (end == End::done ? states.after : states.before));
       });
       CHECK(old >= 3);

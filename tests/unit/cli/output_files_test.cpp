@@ -13,12 +13,13 @@
 #include <csignal>
 #include <filesystem>
 #include <set>
+#include <sstream>
 
 #include "cli/console/error.hpp"
 #include "cli/disk.hpp"
-#include "cli/one_file.hpp"
 #include "cli/platform/platform.hpp"
 #include "cli/transaction.hpp"
+#include "cli/write_files.hpp"
 #include "planner/base/text/sha1.hpp"
 #include "planner/commands/pipeline/plan.hpp"
 #include "planner/output/emit/emitter.hpp"
@@ -44,6 +45,16 @@ const std::string kTwo = "Two. This is the plan, not the live swarm.\n";
 const std::string kScript = "#!/usr/bin/env bash\n# Printed by swarmplan\n";
 const std::vector<Artifact> kFirst{{"report.txt", kOne, false}, {"labels.sh", kScript, true}};
 const std::vector<Artifact> kNext{{"report.txt", kTwo, false}, {"labels.sh", kScript + "true\n", true}};
+
+void write_output(const std::string& path, const std::string& content) {
+  std::stringstream unused;
+  Streams streams{unused, unused, unused};
+  write_file({.path = path, .content = content, .replace = true}, streams);
+}
+
+void rewrite_file(const std::string& path, const std::string& before, const std::string& content) {
+  write_files(std::vector<FileWrite>{{.path = path, .content = content, .replace = true, .before = before}});
+}
 
 /// Who has waited long for the others gives up and writes nothing; then it tries again.
 void write_between_others(const std::string& folder, const std::vector<Artifact>& artifacts) {
@@ -241,20 +252,34 @@ TEST_CASE("a file with passwords is for its owner alone, also if others could re
   CHECK(fs::status(file).permissions() == own);
 }
 
-TEST_CASE("a file that is replaced keeps its permissions, its links, and links to it") {
+TEST_CASE("a file that is replaced keeps its permissions, and symbolic links to it") {
   const TemporaryFolder folder;
   const std::string file = folder.write("spec.toml", "old\n");
   fs::permissions(file, fs::perms::owner_read | fs::perms::owner_write);
   fs::create_symlink("spec.toml", folder.path / "link.toml");
-  write_file(folder.file("link.toml"), "new\n", false, true);
+  write_output(folder.file("link.toml"), "new\n");
   CHECK(fs::is_symlink(folder.path / "link.toml"));
   CHECK(read_file(file) == "new\n");
   CHECK(fs::status(file).permissions() == (fs::perms::owner_read | fs::perms::owner_write));
-  fs::create_hard_link(file, folder.path / "other.toml");
-  write_file(file, "newer, and longer\n", false, true);
-  write_file(file, "newest\n", false, true);
-  CHECK(read_file(folder.path / "other.toml") == "newest\n");
-  CHECK(listing(folder.path) == std::vector<std::string>{"link.toml", "other.toml", "spec.toml"});
+  CHECK(listing(folder.path) == std::vector<std::string>{"link.toml", "spec.toml"});
+}
+
+TEST_CASE("a file that root replaces keeps its owner") {
+  const TemporaryFolder folder;
+  const std::string file = folder.write("spec.toml", "old\n");
+  if (chown(file.c_str(), 1234, 5678) != 0) {
+    MESSAGE("not tried: only root can give a file away");
+    return;
+  }
+  rewrite_file(file, "old\n", "new\n");
+  CHECK(look_at(file).value().st_uid == 1234);
+  CHECK(look_at(file).value().st_gid == 5678);
+}
+
+TEST_CASE("the output of a command creates no folder") {
+  const TemporaryFolder folder;
+  CHECK_THROWS_AS(write_output(folder.file("missing/out.svg"), "new\n"), Error);
+  CHECK(listing(folder.path).empty());
 }
 
 TEST_CASE("many plans into one folder at the same time leave one of them, whole") {
@@ -432,28 +457,45 @@ TEST_CASE("an edit that is saved after a file was read stays") {
   const TemporaryFolder folder;
   const std::string file = folder.write("spec.toml", "old\n# my edit\n");
   CHECK_THROWS_AS(rewrite_file(file, "old\n", "new\n"), Error);
-  fs::create_hard_link(file, folder.path / "other.toml");
-  CHECK_THROWS_AS(rewrite_file(file, "old\n", "new\n"), Error);
   CHECK(read_file(file) == "old\n# my edit\n");
-  CHECK(listing(folder.path) == std::vector<std::string>{"other.toml", "spec.toml"});
+  CHECK(listing(folder.path) == std::vector<std::string>{"spec.toml"});
 }
 
-TEST_CASE("fmt --write and lint --fix repair a half-written file, but not one that was edited since") {
-  for (const auto& [command, option] : {std::pair{"fmt", "--write"}, std::pair{"lint", "--fix"}}) {
+TEST_CASE("a journal that came with a repository neither removes nor replaces nor adds a file of the user") {
+  const std::string spec = "[fra]\na = { managers = 1 }\n";
+  for (const char* name :
+       {"create:notes", "replace:notes", "create:../outside", "replace:../outside", "replace:.git"}) {
+    CAPTURE(name);
     const TemporaryFolder folder;
-    const std::string old = "[fra]\na    =    { managers = 1, workers = 1 }\n", wanted = "[fra.a]\nmanagers = 1\n";
-    const std::string file = folder.write("spec.toml", "# my edit\n");
-    struct stat info {};
-    REQUIRE(stat(file.c_str(), &info) == 0);
-    folder.write(fmt::format("spec.toml.swarmplan-{}-old", info.st_ino), old);
-    folder.write(fmt::format("spec.toml.swarmplan-{}-new", info.st_ino), wanted);
-    CHECK(run({command, file, option}).err.find("was edited after") != std::string::npos);
-    CHECK(read_file(file) == "# my edit\n");
-    folder.write("spec.toml", wanted + old.substr(wanted.size()));
-    CHECK(run({command, file, option}).code == 0);
-    CHECK(run({"fmt", file}).out == run({"fmt", "-"}, old).out);
-    CHECK(listing(folder.path) == std::vector<std::string>{"spec.toml"});
+    const std::string notes = folder.write("project/notes", "mine\n"), outside = folder.write("outside", "mine\n");
+    const struct stat info = look_at(outside).value();
+    folder.write("project/.swarmplan-journal/.list",
+                 fmt::format("{} {} {} {} {}\n", planner::text::sha1_of("mine\n"), info.st_ino,
+                             time_of_change(info).tv_sec, time_of_change(info).tv_nsec, name));
+    folder.write("project/.swarmplan-journal/.others", "..\n");
+    for (const char* kept : {"notes.swap", ".git.old"})
+      folder.write("project/.swarmplan-journal/" + std::string(kept), "x");
+    run({"fmt", "--write", folder.write("project/spec.toml", spec)});
+    CHECK(read_file(notes) == "mine\n");
+    CHECK(read_file(outside) == "mine\n");
+    CHECK_FALSE(fs::exists(folder.path / "project/.git"));
   }
+}
+
+TEST_CASE("the journal of an interrupted plan of 0.9.0 is undone") {
+  const TemporaryFolder folder;
+  write_artifacts(folder.path.string(), kFirst, false);
+  folder.write("report.txt", kTwo);  // It has changed places with the old file, and labels.sh has not.
+  folder.write(".swarmplan-journal/report.txt", kOne);
+  folder.write(".swarmplan-journal/labels.sh", kNext[1].content);
+  folder.write(".swarmplan-journal/.list",
+               fmt::format("{} 7 1 1 report.txt\n{} 8 1 1 labels.sh\n", planner::text::sha1_of(kTwo),
+                           planner::text::sha1_of(kNext[1].content)));
+  const Written written = write_artifacts(folder.path.string(), kNext, false);
+  CHECK(written.recovered);
+  CHECK(written.changed.at(0).before == kOne);
+  CHECK(compare_artifacts(folder.path.string(), kNext).changed.empty());
+  CHECK(listing(folder.path) == std::vector<std::string>{".swarmplan-manifest", "labels.sh", "report.txt"});
 }
 
 TEST_CASE("a stack file whose name changes only in case is not removed where both names are one file") {
@@ -471,7 +513,7 @@ TEST_CASE("a file that the shell has opened is written through its descriptor") 
   const TemporaryFolder folder;
   const std::string file = folder.write("log", "first\n");
   const OpenFile appending(open(file.c_str(), O_WRONLY | O_APPEND | O_CLOEXEC));
-  write_file("/dev/fd/" + std::to_string(appending.number), "second\n", false, true);
+  write_output("/dev/fd/" + std::to_string(appending.number), "second\n");
   CHECK(read_file(file) == "first\nsecond\n");
 }
 

@@ -19,7 +19,8 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
                        "docker stack deploy refuses or misreads it"},
            .where = file.where,
            .place = file.service,
-           .help = file.conversion}));
+           .help = file.conversion,
+           .has_lines = true}));
     else if (file.refused_line > 0)
       findings.push_back(unless_set(
           file.assumed,
