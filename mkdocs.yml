@@ -74,6 +74,7 @@ nav:
       - Compose files: docs/compose.md
       - The deploy and the plan: docs/scripts.md
       - Lint: docs/lint.md
+      - Files: docs/files.md
       - Data quorums: docs/data-quorums.md
       - Products: docs/products.md
       - Engine releases: docs/engines.md
