@@ -57,7 +57,7 @@ struct Refusal {
 struct Watch {
   bool on = false;
   Refusal refusal;
-  long dies = 0;     // the process ends before this call, counted over all kinds but `allocate`; 0: never
+  long dies = 0;     // the process ends before this call, counted over the kinds in `deadly`; 0: never
   long calls = 0;    // of those kinds
   long met = 0;      // number of matching calls
   long refused = 0;  // of them
@@ -67,11 +67,12 @@ struct Watch {
 Watch watch;
 bool no_hard_links = false;  // like FAT
 int last_signal = 0;         // is raised in place of ending the process
+unsigned deadly = ~unsigned{allocate};
 bool names_synced = true;    // a folder was synced after the last change of a name
 
 bool refuses(Kind kind) {
   if (!watch.on) return false;
-  if (kind != allocate && ++watch.calls == watch.dies && (last_signal == 0 || raise(last_signal) != 0)) _exit(9);
+  if ((kind & deadly) != 0 && ++watch.calls == watch.dies && (last_signal == 0 || raise(last_signal) != 0)) _exit(9);
   if (kind == rename_it) names_synced = false;
   if (watch.seen != nullptr) {
     watch.on = false;  // counting allocates
@@ -627,7 +628,8 @@ TEST_CASE("a process that ends among several files has changed them in their ord
   plain_rename = false;
 }
 
-TEST_CASE("after a command has ended at any call, the same command gives the whole result") {
+TEST_CASE("after a command has ended at any change of a name, the same command gives the whole result") {
+  deadly = make | rename_it | remove_it;  // Commands are slow. The tests above also end processes at the other calls.
   for (const bool plain : {false, true}) {
     plain_rename = plain;
     for (const Scene& scene : commands()) {
@@ -645,6 +647,7 @@ TEST_CASE("after a command has ended at any call, the same command gives the who
     }
   }
   plain_rename = false;
+  deadly = ~unsigned{allocate};
 }
 
 TEST_CASE("a process that ends while it undoes an interrupted change leaves that to the next") {
