@@ -90,7 +90,7 @@ Profiles find_profiles(Conversion& conversion) {
   if (!reading.text) return profiles;
   if (!reading.why.empty())
     conversion.errors.push_back({.rule = "invalid-syntax",
-                                 .message = fmt::format("{} may choose profiles, but {}", profiles.file, reading.why),
+                                 .message = fmt::format("profiles: {} cannot be read: {}", profiles.file, reading.why),
                                  .file = conversion.source.files.back(),
                                  .help = reading.fix,
                                  .has_lines = true});

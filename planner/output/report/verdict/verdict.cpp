@@ -372,7 +372,9 @@ Section unread_section(const rules::Facts& facts, Length length) {
        std::span(facts.compose_errors).first(std::min(errors_named, facts.compose_errors.size())))
     say(section, section.blocks.empty() ? "THE SERVICES COULD NOT BE READ:" : "",
         fmt::format("{}:{}: {}{}", error.file, error.where.line, error.message,
-                    error.help.empty() ? "" : ". Fix: " + error.help));
+                    error.has_lines      ? ". `swarmplan lint` prints the lines that fix it"
+                    : error.help.empty() ? ""
+                                         : ". Fix: " + error.help));
   if (!section.blocks.empty()) say(section, "Until that is fixed, it is unknown what the application survives");
   return section;
 }
