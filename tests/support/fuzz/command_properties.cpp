@@ -81,6 +81,7 @@ std::string broken_by_tables(std::string_view text) {
   const std::string pasted(text);
   // The reader alone is much faster, so only one text in eight goes through the commands.
   if (text.size() % 8 != 0) {
+    if (intake::refuse_encoding(pasted, "-")) return "";
     const std::string taken = intake::take_in(pasted).text;
     return intake::refuse_kind(taken, "-", intake::Wanted::dump) ? "" : broken_dump_property(taken);
   }
