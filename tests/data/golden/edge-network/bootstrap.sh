@@ -528,8 +528,10 @@ read_hosts() {
   shift
   [[ -r $file && ! -d $file ]] || { complain "cannot read $file" && exit 2; }
   for name; do planned[$name]=yes; done
-  text=$(tr -d '\000\200-\377' <"$file" | tr '\r' '\n') # UTF-16 too
-  if is_plain_output "$text"; then
+  text=$(tr -d '\200-\377' <"$file" | tr '\r\000' '\n\001') # a variable cannot hold the zero bytes of UTF-16
+  if [[ $text == *$'\001'* ]]; then
+    complain "$file: this is not UTF-8; if it is UTF-16, use the output of: iconv -f UTF-16 -t UTF-8 $file" && exit 2
+  elif is_plain_output "$text"; then
     complain "$file: this is not JSON; print it with: tofu output -json" && exit 2
   elif [[ $text =~ ^[[:space:]]*[[{] ]]; then
     has_json=yes rows=$(rows_of_json "$@" <<<"$text")
