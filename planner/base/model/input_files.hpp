@@ -13,11 +13,13 @@
 
 namespace planner::model {
 
+/// A config may have any content, so a file that is not UTF-8 has a `text` too. Its `why` and `fix` are set, and code
+/// that takes values from the text must report them.
 struct FileReading {
   std::optional<std::string> text;
   std::string why;                        // why there is no text: "there is no such file"
   std::string fix = {};                   // if the file was not looked at: how to allow it
-  std::optional<std::string> saved = {};  // its bytes, if they differ from the decoded text: Docker reads these
+  std::optional<std::string> saved = {};  // its bytes, if they differ from the cleaned text: Docker reads these
   bool absent = false;                    // there is no such file
   bool is_executable = false;             // The owner of the file may run it.
   /// If the path is a folder, it has the entries with these sorted names.
