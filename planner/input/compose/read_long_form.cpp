@@ -54,15 +54,16 @@ std::optional<yaml::YamlValue> read_file(Conversion& conversion, const model::Co
   const std::string& shown = conversion.source.files[static_cast<std::size_t>(index)];
   const model::FileReading reading = conversion.read(shown);
   conversion.texts.push_back(reading.text.value_or(""));
-  if (!reading.text) {
+  if (!reading.text || !reading.why.empty()) {
     conversion.errors.push_back(
-        {.rule = "missing-file",
+        {.rule = reading.text ? "invalid-syntax" : "missing-file",
          .message = fmt::format("{}: {} cannot be read: {}", conversion.key_of_files, shown, reading.why),
          .file = std::string(spec),
          .where = file.where,
          .help = !reading.fix.empty() ? reading.fix
                  : reading.absent     ? "paths are relative to the spec"
-                                      : "name a file of at most 4 MiB that can be read"});
+                                      : "name a file of at most 4 MiB that can be read",
+         .has_lines = reading.text.has_value()});
     return std::nullopt;
   }
   yaml::YamlReading yaml = yaml::read_yaml(*reading.text, shown);

@@ -28,6 +28,7 @@ model::FileReading read_base(const std::vector<std::string>& chain, const std::s
     return {{}, fmt::format("{} is not a spec", next), "name a file whose name ends in .toml"};
 
   model::FileReading reading = read ? read(next) : model::FileReading{{}, "it is not available"};
+  if (!reading.why.empty()) reading.text.reset();
   reading.why = fmt::format("{} cannot be read: {}", next, reading.why);
   if (reading.fix.empty()) reading.fix = "the path begins in the folder of the file that has `extends`";
   return reading;
@@ -49,7 +50,8 @@ Bases read_bases(toml_text::TomlReading& spec, std::string_view file, const mode
                                .message = "extends: " + reading.why,
                                .file = std::string(file),
                                .where = range_of(*named),
-                               .help = reading.fix});
+                               .help = reading.fix,
+                               .has_lines = reading.fix.find('\n') != std::string::npos});
       spec.complete = false;
       break;
     }
