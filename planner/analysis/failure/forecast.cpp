@@ -11,7 +11,8 @@
 // Example: three zones of three workers, nine replicas, zone c dies. 3/3/3, then 5/4/0 or 4/5/0; c comes back empty,
 // and a force-update gives 3/3/3 again.
 //
-// Cost: seeds × moved tasks × nodes, up to a fixed number of steps.
+// Cost: seeds × moved tasks × nodes, up to a fixed number of steps. Up to four threads share the seeds, which does not
+// change the result.
 // Source: swarmkit, as in planner/analysis/placement; for when Swarm notices dead nodes, its dispatcher:
 // planner/base/docker/timing.hpp.
 #include "planner/analysis/failure/forecast.hpp"
@@ -20,9 +21,12 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
+#include <future>
 #include <limits>
 #include <numeric>
 #include <set>
+#include <thread>
 
 #include "planner/analysis/failure/swarm_layout.hpp"
 #include "planner/analysis/failure/zone_tally.hpp"
@@ -66,9 +70,9 @@ struct Event {
 
 class SeedRuns {
  public:
-  SeedRuns(const SwarmLayout& swarm, ZoneTally& tally, bool rescheduled, const Effort& effort)
+  SeedRuns(const SwarmLayout& swarm, const stackfile::Stack& stack, bool rescheduled, const Effort& effort)
       : swarm_(swarm),
-        tally_(tally),
+        tally_(swarm, stack),
         rescheduled_(rescheduled),
         effort_(effort),
         replicated_(std::ranges::count(swarm.layout.services, false, &placement::Service::global)) {
@@ -78,6 +82,18 @@ class SeedRuns {
 
   /// Simulates one seed. Returns true if the result depended on a random choice.
   bool run_seed(std::uint64_t seed);
+
+  /// Simulates the seeds from `first` on, and before `end`.
+  void run_seeds(int first, int end) {
+    for (int seed = first; seed < end; ++seed) run_seed(static_cast<std::uint64_t>(seed));
+  }
+
+  void add(const SeedRuns& later) {
+    tally_.add(later.tally_);
+    hung += later.hung;
+  }
+
+  const ZoneTally& tally() const { return tally_; }
 
   std::int64_t steps = 0;
   int hung = 0;
@@ -91,11 +107,12 @@ class SeedRuns {
   void record_unchanged(const placement::State& state);
 
   const SwarmLayout& swarm_;
-  ZoneTally& tally_;
+  ZoneTally tally_;
   bool rescheduled_;
   Effort effort_;
   std::ptrdiff_t replicated_;  // services
   std::vector<Event> events_;
+  placement::State one_by_one_, together_;  // Each seed takes over their memory.
 };
 
 template <class Act>
@@ -173,7 +190,7 @@ void SeedRuns::record_unchanged(const placement::State& state) {
 }
 
 bool SeedRuns::run_seed(std::uint64_t seed) {
-  placement::State state = placement::start(swarm_.layout, seed);
+  placement::State& state = one_by_one_ = placement::start(swarm_.layout, seed, std::move(one_by_one_));
   steps += static_cast<std::int64_t>(state.services.size()) * (kStepsOfService + 6 * std::ssize(state.nodes));
   deploy(state);
   tally_.note(Phase::before, state, {});
@@ -183,7 +200,7 @@ bool SeedRuns::run_seed(std::uint64_t seed) {
     steps += state.steps;
     return state.chose;
   }
-  placement::State together = state;
+  placement::State& together = together_ = state;
   lose_nodes(together, swarm_.down, swarm_.drained);
   tally_.note(Phase::after, together, {});
   lose_one_by_one(state);
@@ -205,17 +222,35 @@ int seeds_for(std::optional<int> asked, std::int64_t steps_of_one, const Effort&
   return static_cast<int>(std::min(wanted, std::max<std::int64_t>(2, kStepsAtMost / steps)));
 }
 
+/// Adds the seeds from 2 to `count` to the first. Each thread needs a Swarm of its own, so only small ones get several.
+void run_further_seeds(int count, const std::function<SeedRuns()>& new_runs, SeedRuns& runs) {
+  constexpr int kSeedsOfThread = 50, kMostThreads = 4;
+  const bool is_small = runs.steps * kSeedsOfThread <= kSteps && count <= ZoneTally::kMostSeedsToAdd;
+  const int wanted = is_small ? std::clamp(count / kSeedsOfThread, 1, kMostThreads) : 1;
+  const int threads = std::clamp(static_cast<int>(std::thread::hardware_concurrency()), 1, wanted);
+  const auto first_of = [&](int thread) { return 2 + (count - 1) * thread / threads; };
+  std::vector<std::future<SeedRuns>> others;
+  for (int thread = 1; thread < threads; ++thread)
+    others.push_back(std::async(std::launch::async | std::launch::deferred, [&, thread] {
+      SeedRuns own = new_runs();
+      own.run_seeds(first_of(thread), first_of(thread + 1));
+      return own;
+    }));
+  runs.run_seeds(first_of(0), first_of(1));
+  for (std::future<SeedRuns>& other : others) runs.add(other.get());
+}
+
 std::optional<Forecast> forecast(const model::Cluster& cluster, const stackfile::Stack& stack, const Failure& failure,
                                  const Simulation& simulation, std::optional<int> seeds, const Effort& effort) {
   if (cluster.control == model::Control::decentralized || cluster.services.empty() || !simulation.quorum)
     return std::nullopt;
   const SwarmLayout swarm = swarm_layout(cluster, stack, failure, simulation);
-  ZoneTally tally(swarm, stack);
-  SeedRuns runs(swarm, tally, simulation.quorum->kept, effort);
+  const auto new_runs = [&] { return SeedRuns(swarm, stack, simulation.quorum->kept, effort); };
+  SeedRuns runs = new_runs();
   const bool chance = runs.run_seed(1);
   const int count = chance ? seeds_for(seeds, runs.steps * (stack.services.size() > kManyServices ? 4 : 1), effort) : 1;
-  for (int seed = 2; seed <= count; ++seed) runs.run_seed(static_cast<std::uint64_t>(seed));
-  Forecast forecast = tally.forecast(count);
+  run_further_seeds(count, new_runs, runs);
+  Forecast forecast = runs.tally().forecast(count);
   forecast.rescheduled = simulation.quorum->kept;
   forecast.hangs = 1.0 * runs.hung / count;
   return forecast;

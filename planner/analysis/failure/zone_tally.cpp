@@ -1,6 +1,7 @@
 #include "planner/analysis/failure/zone_tally.hpp"
 
 #include <algorithm>
+#include <cassert>
 #include <map>
 #include <numeric>
 
@@ -38,6 +39,14 @@ void ZoneTally::Sum::add(int value) {
   ++count;
 }
 
+void ZoneTally::Sum::add(const Sum& more) {
+  if (more.count == 0) return;
+  min = count == 0 ? more.min : std::min(min, more.min);
+  max = std::max(max, more.max);
+  sum += more.sum;
+  count += more.count;
+}
+
 TaskRange ZoneTally::Sum::range() const { return {min, count == 0 ? 0 : sum / count, max}; }
 
 ZoneTally::ZoneTally(const SwarmLayout& swarm, const stackfile::Stack& stack)
@@ -61,11 +70,11 @@ void ZoneTally::add_to_zones(const placement::State& state, placement::ServiceIn
   });
 }
 
-std::vector<int> ZoneTally::in_zones(const placement::State& state, placement::ServiceIndex service,
-                                     const Nodes& dead) const {
-  std::vector<int> zones(swarm_.zones.size(), 0);
-  add_to_zones(state, service, dead, zones);
-  return zones;
+const std::vector<int>& ZoneTally::in_zones(const placement::State& state, placement::ServiceIndex service,
+                                            const Nodes& dead) {
+  in_zones_.assign(swarm_.zones.size(), 0);
+  add_to_zones(state, service, dead, in_zones_);
+  return in_zones_;
 }
 
 const std::vector<int>& ZoneTally::usable_zones(const placement::State& state, placement::ServiceIndex service,
@@ -85,7 +94,7 @@ const std::vector<int>& ZoneTally::usable_zones(const placement::State& state, p
 }
 
 /// Returns the difference between the fullest and the emptiest zone that one of these services may use.
-int ZoneTally::difference(const placement::State& state, const std::vector<placement::ServiceIndex>& parts,
+int ZoneTally::difference(const placement::State& state, std::span<const placement::ServiceIndex> parts,
                           const std::vector<int>& zones, UsableZones& known) const {
   int least = -1, most = 0;
   for (const placement::ServiceIndex part : parts)
@@ -99,26 +108,26 @@ int ZoneTally::difference(const placement::State& state, const std::vector<place
 /// The largest difference between usable branches of the service's spread that have the same parent. Without a spread,
 /// between its `zones`.
 int ZoneTally::skew(const placement::State& state, placement::ServiceIndex service, const std::vector<int>& zones,
-                    UsableZones& known, UsableBranches& branches) const {
+                    UsableZones& known, UsableBranches& branches) {
   using placement::BranchIndex;
   const placement::View& view = swarm_.layout.view_of(service);
-  if (view.branches.size() == 1) return difference(state, {service}, zones, known);
+  if (view.branches.size() == 1) return difference(state, {&service, 1}, zones, known);
   IndexedVector<BranchIndex, bool>& usable = branches[&view];
   if (usable.empty()) {
     usable.assign(view.branches.size(), false);
     for (const placement::NodeIndex node : view.candidates())
       if (takes_tasks(state, view, node)) up_from(view, node, [&](BranchIndex branch) { usable[branch] = true; });
   }
-  IndexedVector<BranchIndex, int> tasks(view.branches.size(), 0);
+  in_branches_.assign(view.branches.size(), 0);
   state.services[service].on_node.for_each([&](placement::NodeIndex node, int count) {
-    up_from(view, node, [&](BranchIndex branch) { tasks[branch] += count; });
+    up_from(view, node, [&](BranchIndex branch) { in_branches_[branch] += count; });
   });
-  IndexedVector<BranchIndex, Sum> children(view.branches.size());
+  children_.assign(view.branches.size(), {});
   int apart = 0;
   for (const BranchIndex branch : view.branches.indices()) {
     if (!usable[branch]) continue;
-    Sum& siblings = children[view.branches[branch].parent];
-    siblings.add(tasks[branch]);
+    Sum& siblings = children_[view.branches[branch].parent];
+    siblings.add(in_branches_[branch]);
     apart = std::max(apart, siblings.max - siblings.min);
   }
   return apart;
@@ -184,7 +193,7 @@ std::vector<placement::ServiceIndex> ZoneTally::skewed(const placement::State& s
   UsableBranches branches;
   for (const placement::ServiceIndex service : mending_.indices()) {
     if (swarm_.layout.services[service].global || (!swarm_.votes.empty() && swarm_.votes[service])) continue;
-    const std::vector<int> zones = in_zones(state, service, none);
+    const std::vector<int>& zones = in_zones(state, service, none);
     const int apart = skew(state, service, zones, known, branches);
     mending_[service].before += apart;
     mending_[service].skewed = apart > 1;
@@ -192,6 +201,7 @@ std::vector<placement::ServiceIndex> ZoneTally::skewed(const placement::State& s
     if (apart < 2) continue;
     ++mending_[service].seeds;
     mending_[service].share += share_of_fullest(zones);
+    if (mending_[service].seeds <= kMostSeedsToAdd) mending_[service].shares.push_back(share_of_fullest(zones));
     found.emplace_back(-share_of_fullest(zones), service);
   }
   std::ranges::sort(found);
@@ -202,6 +212,30 @@ std::vector<placement::ServiceIndex> ZoneTally::skewed(const placement::State& s
 
 void ZoneTally::assume_evened(placement::ServiceIndex service) {
   mending_[service].assumed = !swarm_.layout.services[service].preferences.empty();
+}
+
+void ZoneTally::add(const ZoneTally& later) {
+  for (auto more = later.services_.begin(); ServiceTally & tally : services_) {
+    for (auto phase = more->phases.begin(); Sums & sums : tally.phases) {
+      for (auto zone = phase->zones.begin(); Sum & sum : sums.zones) sum.add(*zone++);
+      sums.running.add(phase->running);
+      sums.uneven += (phase++)->uneven;
+    }
+    tally.lost.add(more->lost);
+    tally.cut_off.add(more->cut_off);
+    tally.pending = std::max(tally.pending, more->pending);
+    tally.empty.add(more->empty);
+    tally.why.insert(more->why.begin(), more->why.end());
+    ++more;
+  }
+  for (auto more = later.mending_.begin(); Mending & mending : mending_) {
+    mending.seeds += more->seeds;
+    assert(more->seeds <= kMostSeedsToAdd);
+    mending.share = std::accumulate(more->shares.begin(), more->shares.end(), mending.share);
+    mending.before += more->before;
+    mending.after += more->after;
+    mending.evened += (more++)->evened;
+  }
 }
 
 /// A global service runs on every node that accepts it. Only its reservations and ports can depend on the order.

@@ -32,6 +32,10 @@ class ZoneTally {
   /// One of these: its update is not tried, and evens it out if it spreads its tasks.
   void assume_evened(placement::ServiceIndex service);
 
+  /// Adds the seeds of a tally of the same Swarm. The result is the same as if this one had recorded them next.
+  void add(const ZoneTally& later);
+  static constexpr int kMostSeedsToAdd = 1000;
+
   Forecast forecast(int seeds) const;
 
  private:
@@ -41,6 +45,7 @@ class ZoneTally {
     int count = 0;
 
     void add(int value);
+    void add(const Sum& more);
     TaskRange range() const;
   };
   struct Sums {
@@ -62,6 +67,7 @@ class ZoneTally {
   struct Mending {
     int seeds = 0;                 // seeds in which it was skewed
     double share = 0;              // share of its tasks in the fullest zone, summed
+    std::vector<double> shares;    // the first terms of that sum, whose rounding depends on their order
     double before = 0, after = 0;  // difference between zones, summed over the seeds
     bool skewed = false;           // in the last seed
     bool assumed = false;          // then its update was not tried, and counts as one that evens it out
@@ -72,19 +78,19 @@ class ZoneTally {
 
   void add_to_zones(const placement::State& state, placement::ServiceIndex service, const Nodes& dead,
                     std::vector<int>& zones) const;
-  std::vector<int> in_zones(const placement::State& state, placement::ServiceIndex service, const Nodes& dead) const;
+  const std::vector<int>& in_zones(const placement::State& state, placement::ServiceIndex service, const Nodes& dead);
   /// At one moment, by view: the zones with a node on which its services may run.
   using UsableZones = std::map<const placement::View*, std::vector<int>>;
 
   const std::vector<int>& usable_zones(const placement::State& state, placement::ServiceIndex service,
                                        UsableZones& known) const;
-  int difference(const placement::State& state, const std::vector<placement::ServiceIndex>& parts,
+  int difference(const placement::State& state, std::span<const placement::ServiceIndex> parts,
                  const std::vector<int>& zones, UsableZones& known) const;
   /// At one moment, by view: the branches of its spread with a node on which its services may run.
   using UsableBranches = std::map<const placement::View*, IndexedVector<placement::BranchIndex, bool>>;
 
   int skew(const placement::State& state, placement::ServiceIndex service, const std::vector<int>& zones,
-           UsableZones& known, UsableBranches& branches) const;
+           UsableZones& known, UsableBranches& branches);
   void note_pending(ServiceTally& tally, const placement::State& state);
   bool left_to_chance(const ServiceTally& tally) const;
   static bool helps(const Mending& mending, const placement::Service& service);
@@ -94,6 +100,10 @@ class ZoneTally {
   const stackfile::Stack& stack_;
   std::vector<ServiceTally> services_;
   IndexedVector<placement::ServiceIndex, Mending> mending_;
+  // `in_zones` and `skew` reuse these lists for each service.
+  std::vector<int> in_zones_;
+  IndexedVector<placement::BranchIndex, int> in_branches_;
+  IndexedVector<placement::BranchIndex, Sum> children_;
 };
 
 }  // namespace planner::failure

@@ -31,6 +31,7 @@ void fill(MapOrder& order, int count, Random& random) {
   const int groups = order.capacity / kGroup;
   std::vector<int> used(at(groups), 0);
   std::vector<std::pair<int, int>> placed;
+  placed.reserve(at(count));
   for (int key = 0; key < count; ++key) {
     int group = random.below(groups);
     while (used[at(group)] == kGroup) group = (group + 1) % groups;
@@ -45,8 +46,10 @@ void fill(MapOrder& order, int count, Random& random) {
 
 }  // namespace
 
-MapOrder map_order(int count, Random& random) {
-  MapOrder order;
+MapOrder map_order(int count, Random& random, MapOrder used) {
+  MapOrder order{std::move(used.keys), std::move(used.slots)};
+  order.keys.clear();
+  order.slots.clear();
   if (count > kGroup) {
     while (order.capacity / kGroup * 7 < count) order.capacity *= 2;
     fill(order, count, random);
@@ -62,12 +65,6 @@ int start_of_walk(const MapOrder& order, Random& random) {
   const int offset = random.below(order.capacity);
   const auto first = std::lower_bound(order.slots.begin(), order.slots.end(), offset);
   return first == order.slots.end() ? 0 : static_cast<int>(first - order.slots.begin());
-}
-
-std::vector<int> walk(const MapOrder& order, Random& random) {
-  std::vector<int> keys = order.keys;
-  std::rotate(keys.begin(), keys.begin() + start_of_walk(order, random), keys.end());
-  return keys;
 }
 
 }  // namespace planner::placement

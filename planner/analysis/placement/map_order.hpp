@@ -26,9 +26,8 @@ class Random {
   int below(int n) {
     assert(n >= 1);
     const auto range = static_cast<std::uint64_t>(n);
-    const std::uint64_t limit = UINT64_MAX - UINT64_MAX % range;
     std::uint64_t drawn = next();
-    while (drawn >= limit) drawn = next();
+    while (drawn > UINT64_MAX - range && drawn >= UINT64_MAX - UINT64_MAX % range) drawn = next();
     return static_cast<int>(drawn % range);
   }
 
@@ -48,13 +47,10 @@ struct MapOrder {
   int capacity = 8;
 };
 
-/// Inserts `count` keys in the order 0, 1, …
-MapOrder map_order(int count, Random& random);
+/// Inserts `count` keys in the order 0, 1, … The result takes over the memory of `used`.
+MapOrder map_order(int count, Random& random, MapOrder used = {});
 
 /// Returns where in `keys` the next iteration starts; it wraps around.
 int start_of_walk(const MapOrder& order, Random& random);
-
-/// Returns all keys in the order of one iteration.
-std::vector<int> walk(const MapOrder& order, Random& random);
 
 }  // namespace planner::placement

@@ -52,30 +52,41 @@ void undo(State& state, const std::vector<TaskIndex>& placed) {
   }
 }
 
+/// Moves the pending tasks into the groups of the workspace, in the order of their services and versions.
+void form_groups(State& state, Workspace& workspace) {
+  std::vector<TaskIndex>& waiting = workspace.waiting;
+  waiting.assign(state.pending.begin(), state.pending.end());
+  state.pending.clear();
+  std::erase_if(waiting, [&](TaskIndex index) { return !state.tasks[index].wanted; });
+  const auto key = [&](TaskIndex index) { return std::pair(state.tasks[index].service, state.tasks[index].version); };
+  if (!std::ranges::is_sorted(waiting, {}, key)) std::ranges::stable_sort(waiting, {}, key);
+  workspace.groups.clear();
+  for (auto begin = waiting.begin(), end = begin; begin != waiting.end(); begin = end) {
+    end = std::find_if(begin, waiting.end(), [&](TaskIndex index) { return key(index) != key(*begin); });
+    workspace.groups.emplace_back(begin, end);
+  }
+}
+
 void place_groups(State& state) {
   state.fewest_tasks.clear();
   state.unavailable.reset();
-  std::map<std::pair<ServiceIndex, int>, std::vector<TaskIndex>> groups;
   state.steps += static_cast<std::int64_t>(state.pending.size());
-  for (const TaskIndex index : std::exchange(state.pending, {})) {
-    const Task& task = state.tasks[index];
-    if (task.wanted) groups[{task.service, task.version}].push_back(index);
-  }
-  std::vector<std::pair<ServiceIndex, std::vector<TaskIndex>>> order;
-  for (auto& [key, tasks] : groups) order.emplace_back(key.first, std::move(tasks));
-  state.random.shuffle(order);
-  if (order.size() > 1) state.chose = true;
-  std::vector<TaskIndex> placed;
-  for (std::size_t i = 0; i < order.size(); ++i) {
-    GroupPlaced group = place_group(state, order[i].first, order[i].second);
-    placed.insert(placed.end(), group.placed.begin(), group.placed.end());
+  Workspace& workspace = state.workspace.get();
+  form_groups(state, workspace);
+  state.random.shuffle(workspace.groups);
+  if (workspace.groups.size() > 1) state.chose = true;
+  workspace.placed.clear();
+  for (const std::span<const TaskIndex> tasks : workspace.groups) {
+    const ServiceIndex service = state.tasks[tasks.front()].service;
+    const GroupPlaced group = place_group(state, service, tasks);
     if (group.hung) {
       state.hung = true;
-      undo(state, placed);
-      for (const auto& [service, tasks] : order) state.pending.insert(state.pending.end(), tasks.begin(), tasks.end());
+      undo(state, workspace.placed);
+      for (const std::span<const TaskIndex> each : workspace.groups)
+        state.pending.insert(state.pending.end(), each.begin(), each.end());
       return;
     }
-    if (!group.rest.empty()) keep_waiting(state, order[i].first, group);
+    if (!group.rest.empty()) keep_waiting(state, service, group);
   }
 }
 

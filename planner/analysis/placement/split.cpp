@@ -20,7 +20,6 @@
 // Cost: the tree, and for each task once the nodes that no longer pass. Source: github.com/moby/swarmkit
 // manager/scheduler/scheduler.go, scheduleNTasksOnSubtree and scheduleNTasksOnNodes; `converging`: pull request 3200.
 #include <algorithm>
-#include <utility>
 
 #include "planner/analysis/placement/spread_tree.hpp"
 #include "planner/base/text/index.hpp"
@@ -30,15 +29,16 @@ namespace {
 
 class Splitter {
  public:
-  Splitter(State& state, ServiceIndex service, std::vector<TaskIndex> group)
-      : state_(state), service_(service), filters_(state, service), group_(std::move(group)) {
+  Splitter(State& state, ServiceIndex service, std::span<const TaskIndex> group)
+      : state_(state), service_(service), filters_(state, service) {
+    group_.assign(group.begin(), group.end());
     state.random.shuffle(group_);
-    tree_ = build_tree(state, service, group_.size(), filters_);
+    build_tree(state, service, group_.size(), filters_, tree_);
   }
 
   GroupPlaced run() {
     split(static_cast<int>(group_.size()), BranchIndex());
-    return {std::move(placed_), std::move(group_), filters_.explain(), hung_};
+    return {group_, group_.empty() ? std::string() : filters_.explain(), hung_};
   }
 
  private:
@@ -55,18 +55,16 @@ class Splitter {
   bool next_node(const std::vector<NodeIndex>& nodes, std::size_t& at_node, std::vector<bool>& failed);
 
   bool takes(const Round& round, BranchIndex child, int remainder) const {
-    const int tasks = tree_.tasks[child];
-    return !full_[child] && (tasks < round.want || (tasks == round.want && remainder > 0));
+    const int tasks = tree_[child].tasks;
+    return !tree_[child].full && (tasks < round.want || (tasks == round.want && remainder > 0));
   }
 
   State& state_;
   ServiceIndex service_;
   Filters filters_;
-  std::vector<TaskIndex> group_;
-  SpreadTree tree_;
-  IndexedVector<BranchIndex, bool> full_ =
-      IndexedVector<BranchIndex, bool>(state_.layout->view_of(service_).branches.size(), false);
-  std::vector<TaskIndex> placed_;
+  Workspace& workspace_ = state_.workspace.get();
+  std::vector<TaskIndex>& group_ = workspace_.rest;
+  SpreadTree& tree_ = workspace_.tree;
   bool hung_ = false;
 };
 
@@ -74,10 +72,10 @@ class Splitter {
 void Splitter::note_choice(const Round& round, BranchIndex branch) {
   if (state_.chose) return;
   int takers = 0, asked = 0;
-  for (const BranchIndex child : tree_.children[branch]) {
+  for (const BranchIndex child : tree_[branch].children) {
     if (!takes(round, child, round.remainder)) continue;
     ++takers;
-    asked += round.want - tree_.tasks[child];
+    asked += round.want - tree_[child].tasks;
   }
   state_.chose = takers > 1 && (round.remainder > 0 || asked > round.left);
 }
@@ -87,16 +85,18 @@ bool Splitter::play(const Round& round, BranchIndex branch, int& usable, int& pl
   note_choice(round, branch);
   int remainder = round.remainder;
   bool converging = false;
-  const std::vector<BranchIndex>& children = tree_.children[branch];
-  for (const int number : walk(tree_.order[branch], state_.random)) {
-    const BranchIndex child = children[at(number)];
+  const std::vector<BranchIndex>& children = tree_[branch].children;
+  const std::vector<int>& keys = tree_[branch].order.keys;
+  const std::size_t start = at(start_of_walk(tree_[branch].order, state_.random));
+  for (std::size_t i = start; i < start + keys.size(); ++i) {
+    const BranchIndex child = children[at(keys[i < keys.size() ? i : i - keys.size()])];
     if (!takes(round, child, remainder)) continue;
     converging = true;
-    const int asked = round.want - tree_.tasks[child] + (remainder > 0 ? 1 : 0);
+    const int asked = round.want - tree_[child].tasks + (remainder > 0 ? 1 : 0);
     const int got = split(asked, child);
     if (got < asked) {
-      full_[child] = true;
-      usable -= tree_.tasks[child];
+      tree_[child].full = true;
+      usable -= tree_[child].tasks;
     } else if (remainder > 0) {
       --remainder;
     }
@@ -107,12 +107,12 @@ bool Splitter::play(const Round& round, BranchIndex branch, int& usable, int& pl
 
 int Splitter::split(int n, BranchIndex branch) {
   if (state_.layout->view_of(service_).branches[branch].leaf) return fill(n, branch);
-  const std::vector<BranchIndex>& children = tree_.children[branch];
-  for (const BranchIndex child : children) full_[child] = false;
-  int placed = 0, usable = tree_.tasks[branch];
+  const std::vector<BranchIndex>& children = tree_[branch].children;
+  for (const BranchIndex child : children) tree_[child].full = false;
+  int placed = 0, usable = tree_[branch].tasks;
   while (placed != n && !hung_) {
     const auto open =
-        static_cast<int>(std::ranges::count_if(children, [&](BranchIndex child) { return !full_[child]; }));
+        static_cast<int>(std::ranges::count_if(children, [&](BranchIndex child) { return !tree_[child].full; }));
     if (open == 0) break;
     const int sum = usable + n - placed;
     if (!play({sum / open, sum % open, n - placed}, branch, usable, placed)) {
@@ -134,14 +134,15 @@ bool Splitter::next_node(const std::vector<NodeIndex>& nodes, std::size_t& at_no
 }
 
 int Splitter::fill(int n, BranchIndex leaf) {
-  const std::vector<NodeIndex>& nodes = tree_.heaps[leaf].ordered(state_, service_, filters_);
+  const std::vector<NodeIndex>& nodes = tree_[leaf].heap.ordered(state_, service_, filters_);
   if (nodes.empty()) return 0;
-  std::vector<bool> failed(nodes.size(), false);
+  std::vector<bool>& failed = workspace_.failed;
+  failed.assign(nodes.size(), false);
   int placed = 0;
   for (std::size_t at_node = 0; !group_.empty();) {
     const NodeIndex node = nodes[at_node % nodes.size()];
     assign(state_, group_.back(), node);
-    placed_.push_back(group_.back());
+    workspace_.placed.push_back(group_.back());
     group_.pop_back();
     if (++placed == n) break;
     if (at_node + 1 >= nodes.size() || node_less(state_, service_, nodes[at_node + 1], node)) ++at_node;
@@ -152,8 +153,8 @@ int Splitter::fill(int n, BranchIndex leaf) {
 
 }  // namespace
 
-GroupPlaced place_group(State& state, ServiceIndex service, std::vector<TaskIndex> tasks) {
-  return Splitter(state, service, std::move(tasks)).run();
+GroupPlaced place_group(State& state, ServiceIndex service, std::span<const TaskIndex> tasks) {
+  return Splitter(state, service, tasks).run();
 }
 
 }  // namespace planner::placement

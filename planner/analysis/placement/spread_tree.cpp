@@ -32,18 +32,30 @@ bool tied(const State& state, ServiceIndex service, NodeIndex a, NodeIndex b) {
 }
 
 /// Creates the branches that the node needs.
-void make_branches(const View& view, BranchIndex leaf, IndexedVector<BranchIndex, bool>& made, SpreadTree& tree) {
-  for (BranchIndex branch = leaf; !made[branch]; branch = view.branches[branch].parent) {
-    made[branch] = true;
-    if (branch != kRoot) tree.children[view.branches[branch].parent].push_back(branch);
+void make_branches(const View& view, BranchIndex leaf, SpreadTree& tree) {
+  for (BranchIndex branch = leaf; !tree[branch].made; branch = view.branches[branch].parent) {
+    tree[branch].made = true;
+    if (branch != kRoot) tree[view.branches[branch].parent].children.push_back(branch);
   }
 }
 
-void count_tasks(const State& state, ServiceIndex service, const View& view, IndexedVector<BranchIndex, int>& tasks) {
+void clear_tree(const View& view, SpreadTree& tree) {
+  if (tree.size() < view.branches.size()) tree.resize(view.branches.size());
+  for (const BranchIndex index : view.branches.indices()) {
+    TreeBranch& branch = tree[index];
+    branch.tasks = 0;
+    branch.children.clear();
+    branch.heap.clear();
+    branch.bar = kNoBar;
+    branch.made = branch.full = false;
+  }
+}
+
+void count_tasks(const State& state, ServiceIndex service, const View& view, SpreadTree& tree) {
   state.services[service].on_node.for_each([&](NodeIndex node, int own) {
-    tasks[kRoot] += own;
+    tree[kRoot].tasks += own;
     for (BranchIndex branch = view.leaf[node]; branch != kRoot; branch = view.branches[branch].parent)
-      tasks[branch] += own;
+      tree[branch].tasks += own;
   });
 }
 
@@ -90,7 +102,7 @@ class OpenLeaves {
 bool offer_to_own_node(State& state, ServiceIndex service, SpreadTree& tree, Filters& filters) {
   const View& view = state.layout->view_of(service);
   const NodeIndex node = *view.pinned_to;
-  if (Filters(state, service).pass(node)) return tree.heaps[view.leaf[node]].offer(state, service, node, 1, filters);
+  if (Filters(state, service).pass(node)) return tree[view.leaf[node]].heap.offer(state, service, node, 1, filters);
   const auto is_unavailable = [](const NodeState& each) {
     return each.status != Status::ready || each.availability != Availability::active;
   };
@@ -190,23 +202,26 @@ std::vector<NodeIndex>& NodeHeap::ordered(State& state, ServiceIndex service, Fi
   return nodes_;
 }
 
-SpreadTree build_tree(State& state, ServiceIndex service, std::size_t most, Filters& filters) {
+Workspace& OwnWorkspace::get() {
+  if (workspace_ == nullptr) workspace_ = std::make_shared<Workspace>();
+  return *workspace_;
+}
+
+void build_tree(State& state, ServiceIndex service, std::size_t most, Filters& filters, SpreadTree& tree) {
   const View& view = state.layout->view_of(service);
-  const std::size_t branches = view.branches.size();
-  SpreadTree tree(branches);
-  count_tasks(state, service, view, tree.tasks);
-  IndexedVector<BranchIndex, bool> made(branches, false);
-  std::vector<int> bars(branches, kNoBar);  // by branch
+  clear_tree(view, tree);
+  count_tasks(state, service, view, tree);
   OpenLeaves open(state, view);
   // Plain pointers, because most nodes cost no more than this one comparison.
   const auto look_at = [&, leaves = view.leaf.values().data(), states = state.nodes.values().data(),
-                        bar = bars.data()](int node) {
+                        branches = &tree.front()](int node) {
     const BranchIndex leaf = leaves[node];
-    if (states[node].total >= bar[leaf.value()]) return false;
-    if (!made[leaf]) make_branches(view, leaf, made, tree);
-    if (tree.heaps[leaf].offer(state, service, NodeIndex(node), most, filters))
-      bar[leaf.value()] = tree.heaps[leaf].bar(state, service, most);
-    return open.close_at(leaf, bar[leaf.value()]);
+    TreeBranch& branch = branches[leaf.value()];
+    if (states[node].total >= branch.bar) return false;
+    if (!branch.made) make_branches(view, leaf, tree);
+    if (branch.heap.offer(state, service, NodeIndex(node), most, filters))
+      branch.bar = branch.heap.bar(state, service, most);
+    return open.close_at(leaf, branch.bar);
   };
   const std::vector<int>& nodes = state.node_order.keys;
   const auto start = nodes.begin() + start_of_walk(state.node_order, state.random);
@@ -216,8 +231,8 @@ SpreadTree build_tree(State& state, ServiceIndex service, std::size_t most, Filt
   std::ptrdiff_t leaves_to_make = std::ranges::count(view.branches, true, &Branch::leaf);
   const auto completes_tree = [&](int node) {
     const BranchIndex leaf = view.leaf[NodeIndex(node)];
-    if (made[leaf]) return false;
-    make_branches(view, leaf, made, tree);
+    if (tree[leaf].made) return false;
+    make_branches(view, leaf, tree);
     return --leaves_to_make == 0;
   };
   const bool is_settled = view.pinned_to && most == 1 && offer_to_own_node(state, service, tree, filters);
@@ -225,11 +240,10 @@ SpreadTree build_tree(State& state, ServiceIndex service, std::size_t most, Filt
   if (!ended_early && nodes.size() >= kManyNodes)  // worth it from the second group of a view on
     if (const auto [known, first] = state.fewest_tasks.try_emplace(&view); !first)
       known->second = fewest_tasks(state, view);
-  tree.order.reserve(branches);
-  for (const std::vector<BranchIndex>& children : tree.children)
-    tree.order.push_back(map_order(static_cast<int>(children.size()), state.random));
+  for (const BranchIndex index : view.branches.indices())
+    if (TreeBranch& branch = tree[index]; !view.branches[index].leaf)
+      branch.order = map_order(static_cast<int>(branch.children.size()), state.random, std::move(branch.order));
   state.steps += static_cast<std::int64_t>(state.nodes.size());
-  return tree;
 }
 
 }  // namespace planner::placement

@@ -1,6 +1,7 @@
 #pragma once
 // The tree of a service's spread preferences, and how a group of equal tasks is split over its branches. Like the
 // scheduler, builds a new tree for every group.
+#include <span>
 #include <vector>
 
 #include "planner/analysis/placement/filters.hpp"
@@ -27,6 +28,11 @@ class NodeHeap {
   /// Returns the nodes, best first. Later calls drop the nodes that no longer pass and sort again.
   std::vector<NodeIndex>& ordered(State& state, ServiceIndex service, Filters& filters);
 
+  void clear() {
+    nodes_.clear();
+    sorted_ = false;
+  }
+
  private:
   void up(const State& state, ServiceIndex service);
   void down(const State& state, ServiceIndex service, std::size_t from, std::size_t size);
@@ -36,25 +42,38 @@ class NodeHeap {
   bool sorted_ = false;
 };
 
-struct SpreadTree {
-  explicit SpreadTree(std::size_t branches = 0) : tasks(branches, 0), children(branches), heaps(branches) {}
-
-  IndexedVector<BranchIndex, int> tasks;                          // when the tree was built, never updated
-  IndexedVector<BranchIndex, std::vector<BranchIndex>> children;  // in the order of creation
-  IndexedVector<BranchIndex, MapOrder> order;                     // of the children
-  IndexedVector<BranchIndex, NodeHeap> heaps;                     // used at leaves
+struct TreeBranch {
+  int tasks = 0;                      // when the tree was built, never updated
+  std::vector<BranchIndex> children;  // in the order of creation
+  MapOrder order;                     // of the children
+  NodeHeap heap;                      // used at leaves
+  int bar = 0;                        // that of the heap
+  bool made = false;                  // a node has asked for it
+  bool full = false;                  // it took fewer tasks than it was offered
 };
 
-SpreadTree build_tree(State& state, ServiceIndex service, std::size_t most, Filters& filters);
+/// It may have more branches than the view of the current service.
+using SpreadTree = IndexedVector<BranchIndex, TreeBranch>;
+
+/// A simulation places a hundred thousand groups, which all use these lists in turn.
+struct Workspace {
+  SpreadTree tree;
+  std::vector<TaskIndex> waiting;                  // by service and version
+  std::vector<std::span<const TaskIndex>> groups;  // of `waiting`
+  std::vector<TaskIndex> rest;                     // tasks of the current group that have no node
+  std::vector<TaskIndex> placed;                   // tasks of all groups that got one
+  std::vector<bool> failed;                        // by the nodes of a leaf
+};
+
+void build_tree(State& state, ServiceIndex service, std::size_t most, Filters& filters, SpreadTree& tree);
 
 struct GroupPlaced {
-  std::vector<TaskIndex> placed;  // tasks that got a node
-  std::vector<TaskIndex> rest;    // those that did not
-  std::string why;                // why `rest` was not placed; empty if the engine has no explanation
-  bool hung = false;              // an engine before 28.3 would loop here for ever
+  std::span<const TaskIndex> rest;  // tasks that got no node; valid until the next group is placed
+  std::string why;                  // why `rest` was not placed; empty if the engine has no explanation
+  bool hung = false;                // an engine before 28.3 would loop here for ever
 };
 
-/// Tasks of one service and version.
-GroupPlaced place_group(State& state, ServiceIndex service, std::vector<TaskIndex> tasks);
+/// Tasks of one service and version. Appends those that get a node to Workspace::placed.
+GroupPlaced place_group(State& state, ServiceIndex service, std::span<const TaskIndex> tasks);
 
 }  // namespace planner::placement

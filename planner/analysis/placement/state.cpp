@@ -35,22 +35,27 @@ void drop_ports(NodeUse& node, const Service& service) {
 
 }  // namespace
 
-State start(const Layout& layout, std::uint64_t seed) {
+State start(const Layout& layout, std::uint64_t seed, State used) {
   State state;
+  state.uses.swap(used.uses);
+  state.services.swap(used.services);
+  state.workspace = std::move(used.workspace);
+  state.tasks.reserve(used.tasks.size());
   state.layout = &layout;
   state.random = Random(seed);
   state.node_order = map_order(static_cast<int>(layout.nodes.size()), state.random);
   state.random.shuffle(state.node_order.keys);  // the order in which nodes joined is unknown
   state.nodes.reserve(layout.nodes.size());
-  state.uses.reserve(layout.nodes.size());
+  state.uses.assign(layout.nodes.size(), {});
   for (const Node& node : layout.nodes) {
-    state.nodes.push_back({node.status, node.availability, 0});
-    NodeUse fresh{node.nano_cpus.value_or(kUnbounded), node.memory.value_or(kUnbounded), {}, {}, {}};
-    for (const auto& [kind, amount] : node.generic) fresh.generic.push_back(amount);
-    state.uses.push_back(std::move(fresh));
+    NodeUse& left = state.uses[state.nodes.push_back({node.status, node.availability, 0})];
+    left.nano_cpus = node.nano_cpus.value_or(kUnbounded);
+    left.memory = node.memory.value_or(kUnbounded);
+    for (const auto& [kind, amount] : node.generic) left.generic.push_back(amount);
   }
-  state.services.resize(layout.services.size());
-  for (ServiceState& service : state.services) service.on_node = TaskCounts(layout.nodes.size());
+  ServiceState absent;
+  absent.on_node = TaskCounts(layout.nodes.size());
+  state.services.assign(layout.services.size(), absent);
   return state;
 }
 

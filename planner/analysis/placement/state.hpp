@@ -2,6 +2,7 @@
 // The state that the scheduler changes: tasks, and free resources on each node.
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -61,6 +62,24 @@ struct ServiceState {
   std::string why;          // why tasks are pending, in the engine's words
 };
 
+struct Workspace;  // spread_tree.hpp
+
+/// Holds the Workspace of a State. Its content means nothing between two runs of the scheduler, so it is not copied.
+class OwnWorkspace {
+ public:
+  OwnWorkspace() = default;
+  OwnWorkspace(const OwnWorkspace& /*other*/) {}
+  OwnWorkspace(OwnWorkspace&&) = default;
+  OwnWorkspace& operator=(const OwnWorkspace& /*other*/) { return *this; }
+  OwnWorkspace& operator=(OwnWorkspace&&) = default;
+  ~OwnWorkspace() = default;
+
+  Workspace& get();
+
+ private:
+  std::shared_ptr<Workspace> workspace_;
+};
+
 struct State {
   const Layout* layout = nullptr;
   Random random{0};
@@ -77,9 +96,11 @@ struct State {
   /// By leaf: no node that may get tasks has fewer. Holds within one run of the scheduler, which only adds tasks.
   std::map<const View*, IndexedVector<BranchIndex, int>> fewest_tasks;
   std::optional<int> unavailable;  // nodes that take no new tasks, once they are counted in such a run
+  OwnWorkspace workspace;
 };
 
-State start(const Layout& layout, std::uint64_t seed);
+/// The result takes over the memory of `used`.
+State start(const Layout& layout, std::uint64_t seed, State used = {});
 
 /// Assigns the task to the node, which reserves its resources.
 void assign(State& state, TaskIndex task, NodeIndex node);

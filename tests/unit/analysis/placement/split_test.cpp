@@ -260,7 +260,11 @@ TEST_CASE("an iteration over a map of three starts with the first key in six of 
   planner::placement::Random random(1);
   const MapOrder order = map_order(3, random);
   std::map<std::vector<int>, int> walks;
-  for (int i = 0; i < 8000; ++i) ++walks[walk(order, random)];
+  for (int i = 0; i < 8000; ++i) {
+    std::vector<int> keys = order.keys;
+    std::rotate(keys.begin(), keys.begin() + start_of_walk(order, random), keys.end());
+    ++walks[keys];
+  }
   CHECK(walks.size() == 3);
   CHECK(std::abs(walks[{0, 1, 2}] - 6000) < 250);
   CHECK(std::abs(walks[{1, 2, 0}] - 1000) < 200);
