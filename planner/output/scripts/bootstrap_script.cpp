@@ -20,6 +20,7 @@
 #include "planner/output/scripts/machine_lines.hpp"
 #include "planner/output/scripts/script_files.hpp"
 #include "planner/rules/run_rules.hpp"
+#include "planner/rules/services/plain_networks.hpp"
 
 namespace planner::scripts {
 namespace {
@@ -105,16 +106,9 @@ void append_plan(Shell& script, const model::Cluster& cluster) {
   script += Shell("ingress_mtu={}\n", mtu && *mtu < docker::kDefaultMtu ? Shell("{}", *mtu) : "");
 }
 
-/// Only the script knows the addresses of --hosts, so the rule is asked what it would say if all were public.
+/// Only the script knows the addresses of --hosts, so all of them count as public here.
 bool needs_private_addresses(const rules::Facts& facts) {
-  const rules::Rule& rule = *rules::find_rule("overlay-unencrypted");
-  if (rules::is_allowed_anywhere(facts, rule.name)) return false;
-  rules::Facts in_public;
-  in_public.cluster = facts.cluster;
-  in_public.stack = facts.stack;
-  for (model::Node& node : in_public.cluster.topology.nodes) node.address = "198.51.100.1";
-  const std::vector<text::Finding> findings = std::get<rules::CheckOf<rules::Facts>>(rule.check)(in_public);
-  return std::ranges::count(findings, rule.severity, &text::Finding::severity) > 0;
+  return !rules::is_allowed_anywhere(facts, "overlay-unencrypted") && rules::has_plain_traffic(facts);
 }
 
 bool has_manager(const model::Topology& topology) {
