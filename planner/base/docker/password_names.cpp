@@ -51,6 +51,21 @@ std::vector<std::string> words_of_name(std::string_view name) {
   return words;
 }
 
+/// Every name that is evidence has one of these texts, if its separators are left out. Most names have none.
+constexpr auto kPasswordStems =
+    std::to_array<std::string_view>({"auth", "cookie", "credentials", "customrequestheaders", "hmacencoded", "key",
+                                     "pass", "pepper", "psk", "pw", "salt", "secret", "sig", "token"});
+static_assert(std::ranges::all_of(kPasswordEndings, [](std::string_view ending) {
+  return std::ranges::any_of(kPasswordStems, [&](std::string_view stem) { return ending.find(stem) != ending.npos; });
+}));
+
+bool may_hint_at_password(std::string_view name) {
+  std::string letters;
+  for (const char letter : name)
+    if (text::is_ascii_alnum(letter)) letters += text::lower_case(letter);
+  return std::ranges::any_of(kPasswordStems, [&](std::string_view stem) { return letters.find(stem) != letters.npos; });
+}
+
 /// A key in Base64 may begin with a slash too, but has capitals and no dot.
 bool is_path_of_password(std::string_view value) {
   if (value.starts_with("./") || value.starts_with("../") || value.starts_with("file:")) return true;
@@ -107,6 +122,7 @@ void narrow_to_default(std::string_view text, Password& candidate) {
 }  // namespace
 
 Evidence evidence_of_name(std::string_view name) {
+  if (!may_hint_at_password(name)) return Evidence::none;
   const std::vector<std::string> words = words_of_name(name);
   if (words.empty()) return Evidence::none;
   std::string joined;

@@ -4,10 +4,12 @@
 #include <array>
 #include <bitset>
 #include <set>
+#include <unordered_set>
 
 #include "planner/base/docker/password_search.hpp"
 #include "planner/base/docker/password_values.hpp"
 #include "planner/base/docker/variables.hpp"
+#include "planner/base/text/pieces.hpp"
 #include "planner/base/text/text_lines.hpp"
 #include "planner/base/text/word_list.hpp"
 
@@ -39,6 +41,14 @@ constexpr auto kProgramOptions = std::to_array<ProgramOption>({
     {" alias host ", " set add ", ProgramOption::Form::subcommand, 3},  // These are commands of MinIO's client.
 });
 
+/// Returns the programs of all options, so that one look-up rules out most words.
+std::unordered_set<std::string_view> all_programs() {
+  std::unordered_set<std::string_view> programs;
+  for (const ProgramOption& option : kProgramOptions)
+    text::Separators(" ").for_each_piece(option.programs, [&](std::string_view name) { programs.insert(name); });
+  return programs;
+}
+
 constexpr bool in_setting_name(char c) { return in_variable(c) || c == '-' || c == '.'; }
 
 class PasswordScanner {
@@ -50,7 +60,7 @@ class PasswordScanner {
     while (next_ < text_.size()) {
       begin_ = next_;
       if (!in_setting_name(text_[next_++])) {
-        if (ends_command(begin_)) programs_.reset();
+        if (programs_.any() && ends_command(begin_)) programs_.reset();
         continue;
       }
       while (next_ < text_.size() && in_setting_name(text_[next_])) ++next_;
@@ -91,6 +101,8 @@ class PasswordScanner {
   }
 
   bool read_program_option() {
+    static const std::unordered_set<std::string_view> kPrograms = all_programs();
+    if (programs_.none() && !kPrograms.contains(word())) return false;
     for (std::size_t i = 0; i < kProgramOptions.size(); ++i) {
       if (programs_[i] && read_option(kProgramOptions[i])) return true;
       if (kProgramOptions[i].form == ProgramOption::Form::subcommand) programs_.reset(i);  // It must follow directly.

@@ -95,12 +95,13 @@ std::vector<std::string> unasked_variables(std::string_view text) {
 
 std::optional<std::string> without_escapes(std::string_view text) {
   std::string result;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    result += text[i];
-    if (text[i] != '$') continue;
-    if (i + 1 == text.size() || text[i + 1] != '$') return std::nullopt;
-    ++i;
+  result.reserve(text.size());
+  for (std::size_t dollar = text.find('$'); dollar != std::string_view::npos; dollar = text.find('$')) {
+    if (!text.substr(dollar).starts_with("$$")) return std::nullopt;
+    result += text.substr(0, dollar + 1);
+    text.remove_prefix(dollar + 2);
   }
+  result += text;
   return result;
 }
 
