@@ -62,11 +62,11 @@ std::string origin_comment(const lint::FoundStacks& found, const std::string& st
 }
 
 /// Swarm limits the whole name of a service.
-std::string stack_name_for(std::string project, const rules::Facts* facts) {
+std::string stack_name_for(std::string project, const std::optional<model::Cluster>& cluster) {
   constexpr std::size_t kLongestStackName = 40;
   std::size_t longest = kLongestStackName;
-  if (facts != nullptr)
-    for (const model::Service& service : facts->cluster.services)
+  if (cluster)
+    for (const model::Service& service : cluster->services)
       longest = std::min(longest,
                          docker::kLongestServiceName - std::min(service.name.size() + 1, docker::kLongestServiceName));
   project.resize(std::min(project.size(), longest));
@@ -289,9 +289,8 @@ class SpecWriter {
                                     ? line->stack
                                     : compose_project_name(project_.compose_files, env_files, folder, read_);
     compose_name_ = project;
-    const pipeline::Assessed assessed = assess_parts(parts_, project_.inputs);
-    const std::string name =
-        stack_name_for(project.empty() ? "app" : project, assessed.report ? &assessed.report->facts : nullptr);
+    const pipeline::Opened opened = pipeline::open_layout(parts_.text(), "cluster.toml", project_.inputs);
+    const std::string name = stack_name_for(project.empty() ? "app" : project, opened.cluster);
     parts_.name = fmt::format("name = \"{}\"  # {}\n", name,
                               name == project ? "Compose's project name, so the volumes keep their names"
                                               : "the name of the stack, with which the names of its volumes begin");

@@ -160,6 +160,8 @@ bool is_excluded(std::span<const RuleChoice> excluded, std::string_view path) {
 }
 
 bool has_settings_alone(std::string_view toml, std::string_view file) {
+  // Reading a large spec is slow. A key in quotes may have escapes.
+  if (toml.find("lint") == std::string_view::npos && toml.find('\\') == std::string_view::npos) return false;
   const layout::Spec spec = layout::read_spec(toml, file).spec;
   return spec.lint && spec.places.empty() && !spec.cluster && !spec.defaults && !spec.stack && !spec.network &&
          !spec.dns && spec.services.empty() && spec.stacks.empty() && !spec.extends;

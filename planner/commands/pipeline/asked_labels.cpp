@@ -33,7 +33,7 @@ bool is_name_of_node(const docker::Constraint& constraint) {
 
 bool belongs_on_its_node(const model::Service& service, const stackfile::DataPlaces& places) {
   const stackfile::KeptData data = places.of(service);
-  const std::optional<systems::Server> server = systems::server_of(service);
+  const std::optional<systems::Server>& server = systems::server_of(service);
   const bool member = !service.label(model::kQuorumLabel).empty() ||
                       (server && (server->config.plain || (!server->config.sign.empty() && !server->config.by_file)));
   return data.may_stay_behind() || data.certificates || member ||

@@ -254,7 +254,7 @@ void assume_global_tasks(std::vector<model::Service>& services) {
   for (const model::Service& service : services) images[*service.image] += service.is_global() ? 1 : 0;
   for (model::Service& service : services) {
     if (!service.is_global() || node_requirements_of(service).values.empty()) continue;
-    const std::optional<systems::Server> server = systems::server_of(service);
+    const std::optional<systems::Server>& server = systems::server_of(service);
     const std::string hostname = systems::with_hostname(service, service.other_keys).hostname;
     const bool member = server && !server->config.sign.empty() && !server->config.by_file;
     const bool one =
