@@ -84,7 +84,7 @@ bool may_be_member(const model::Service& service, const model::Cluster& layout) 
   for (const model::DataQuorum& quorum : layout.quorums)
     if (!quorum.suspected && std::ranges::count(quorum.services, service.name) > 0) return quorum.counts_members();
   if (!service.label(model::kQuorumLabel).empty()) return true;
-  const std::optional<systems::Server> server = systems::server_of(service);
+  const std::optional<systems::Server>& server = systems::server_of(service);
   return server && !server->config.by_file && (!server->config.sign.empty() || server->config.plain) &&
          server->config.listed != 1;
 }

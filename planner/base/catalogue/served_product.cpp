@@ -8,32 +8,35 @@
 
 #include "planner/base/catalogue/service_product.hpp"
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/pieces.hpp"
 #include "planner/base/text/word_list.hpp"
 
 namespace planner::catalogue {
 namespace {
 
 /// Returns the first word of each shell command in the entrypoint and the command, without its directory.
-std::vector<std::string> programs_of(const model::Service& service) {
+std::vector<std::string> read_programs(const model::Service& service) {
   constexpr std::string_view kBefore = " sh bash ash -c -ec -xc -exc -lc exec do then else if until while ! env gosu ";
+  static constexpr text::Separators kAfterCommand("\n;&|("), kAfterWord(" \t\"'");
   std::string line;
   for (const auto* words : {&service.entrypoint, &service.command})
-    for (const model::Text& word : *words) line += text::lower_case(*word) + " ";
+    for (const model::Text& word : *words) line.append(*word).append(" ");
   std::vector<std::string> programs;
-  bool first = true;
-  for (std::size_t begin = 0, end = 0; begin < line.size(); begin = end + 1) {
-    end = std::min(line.find_first_of(" \t\n;&|(\"'", begin), line.size());
-    std::string word = line.substr(begin, end - begin);
-    const bool assigns = word.find('=') != std::string::npos && !word.starts_with('-');
-    word.erase(0, word.rfind('/') + 1);
-    if (first && !word.empty() && !assigns && !text::is_listed(word, kBefore)) {
-      programs.push_back(std::move(word));
-      first = false;
+  kAfterCommand.for_each_piece(line, [&](std::string_view command) {
+    for (std::size_t begin = 0, end = 0; begin < command.size(); begin = end + 1) {
+      end = kAfterWord.next_in(command, begin);
+      const std::string_view word = command.substr(begin, end - begin);
+      if (word.empty() || (word.find('=') != std::string::npos && !word.starts_with('-'))) continue;
+      std::string program = text::lower_case(word.substr(word.rfind('/') + 1));
+      if (program.empty() || text::is_listed(program, kBefore)) continue;
+      programs.push_back(std::move(program));
+      return;
     }
-    first = first || std::string_view("\n;&|(").find(line[end]) != std::string_view::npos;
-  }
+  });
   return programs;
 }
+
+const std::vector<std::string>& programs_of(const model::Service& service) { return service.fact<read_programs>(); }
 
 /// Returns true for the name of a maintenance script, such as "restore.sh".
 bool names_a_chore(std::string_view name) {
@@ -49,7 +52,7 @@ bool starts_server(const Product& product, const std::vector<std::string>& progr
 
 bool is_client(const Product& database, const model::Service& service) {
   constexpr std::string_view kWaits = " sleep tail cron crond ";
-  const std::vector<std::string> programs = programs_of(service);
+  const std::vector<std::string>& programs = programs_of(service);
   if (programs.empty() || programs.front().starts_with('-')) return false;  // Leading options go to the server.
   const auto runs = [&](auto is) { return std::ranges::any_of(programs, is); };
   if (starts_server(database, programs)) return false;
@@ -65,24 +68,11 @@ bool is_client(const Product& database, const model::Service& service) {
   return programs.front() == "init" || (!scripted && runs(is_chore));
 }
 
-}  // namespace
-
-std::vector<std::string> start_words_of(const model::Service& service) {
-  std::vector<std::string> words;
-  for (const auto* texts : {&service.entrypoint, &service.command})
-    for (const model::Text& text : *texts)
-      for (std::size_t begin = 0, end = 0; begin < text->size(); begin = end + 1) {
-        end = std::min(text->find_first_of(" \t\n\"'=;", begin), text->size());
-        if (end > begin) words.push_back(text->substr(begin, end - begin));
-      }
-  return words;
-}
-
-bool only_prepares_files(const model::Service& service) {
+bool has_only_file_tools(const model::Service& service) {
   constexpr std::string_view kFileTools = " chown chgrp chmod mkdir ",
                              kBeside = " cp mv rm ln touch echo ls set true exit ";
   const auto is_file_tool = [&](const std::string& each) { return text::is_listed(each, kFileTools); };
-  const std::vector<std::string> programs = programs_of(service);
+  const std::vector<std::string>& programs = programs_of(service);
   if (std::ranges::none_of(programs, is_file_tool)) return false;
   const auto is_plain = [&](const std::string& each) { return is_file_tool(each) || text::is_listed(each, kBeside); };
   if (std::ranges::all_of(programs, is_plain)) return true;
@@ -99,7 +89,7 @@ bool only_prepares_files(const model::Service& service) {
   });
 }
 
-const Product* product_served(const model::Service& service) {
+const Product* find_served_product(const model::Service& service) {
   const Product* product = product_of(service);
   if (product == nullptr || only_prepares_files(service)) return nullptr;
   if (product->role == Role::database) return is_client(*product, service) ? nullptr : product;
@@ -108,9 +98,24 @@ const Product* product_served(const model::Service& service) {
   };
   if (product->clients.empty() || std::ranges::none_of(start_words_of(service), is_its_client)) return product;
   // A shell line may prepare something with a client, and then start the server.
-  const std::vector<std::string> programs = programs_of(service);
+  const std::vector<std::string>& programs = programs_of(service);
   return programs.size() > 1 && starts_server(*product, programs) ? product : nullptr;
 }
+
+}  // namespace
+
+std::vector<std::string> start_words_of(const model::Service& service) {
+  static constexpr text::Separators kBetweenWords(" \t\n\"'=;");
+  std::vector<std::string> words;
+  for (const auto* texts : {&service.entrypoint, &service.command})
+    for (const model::Text& text : *texts)
+      kBetweenWords.for_each_piece(*text, [&](std::string_view word) { words.emplace_back(word); });
+  return words;
+}
+
+bool only_prepares_files(const model::Service& service) { return service.fact<has_only_file_tools>(); }
+
+const Product* product_served(const model::Service& service) { return service.fact<find_served_product>(); }
 
 std::string_view database_served(const model::Service& service) {
   const Product* product = product_served(service);

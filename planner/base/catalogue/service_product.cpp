@@ -142,15 +142,17 @@ const Product* product_only_in_label(const model::Service& service) {
   return product == product_of_image(image_owner(service), image_word(service)) ? nullptr : product;
 }
 
-}  // namespace
-
-const Product* product_of(const model::Service& service) {
+const Product* recognise_product(const model::Service& service) {
   if (const Product* product = product_in_label(service)) return product;
   const std::string name = image_word(service);
   if (const Product* product = product_of_image(image_owner(service), name)) return product;
   if (const Product* product = product_in_command(service)) return product;
   return database_in_custom_image(service, name);
 }
+
+}  // namespace
+
+const Product* product_of(const model::Service& service) { return service.fact<recognise_product>(); }
 
 bool has_role(const model::Service& service, Role role) {
   const Product* product = product_of(service);

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "planner/base/model/derived_facts.hpp"
 #include "planner/base/model/topology.hpp"
 #include "planner/base/model/value.hpp"
 #include "planner/base/text/source_range.hpp"
@@ -177,6 +178,14 @@ struct Service {
   // Of a part of a service that is split into zones.
   std::string part_of{};   // the name of that service, which the part has as an alias
   bool per_place = false;  // others answer for it: the tasks of a lost place need not be replaced
+
+  DerivedFacts derived{};
+
+  /// Returns `Derive(*this)`, which is computed once. derived_facts.hpp says what it may read.
+  template <auto Derive>
+  const auto& fact() const {
+    return derived.of<Derive>(*this);
+  }
 
   bool is_global() const { return mode->starts_with("global"); }
   bool is_job() const { return mode->ends_with("-job"); }

@@ -389,6 +389,20 @@ DataFolder folder_of_other_program(const model::Service& service) {
   return result;
 }
 
+DataFolder find_data_folder(const model::Service& service) {
+  const Product* product = catalogue::product_served(service);
+  if (product == nullptr) return folder_of_other_program(service);
+  if (product->layouts.empty() && !product->is_store()) return {};
+  const std::vector<std::string> words = server_words_of(service);
+  if (product->role != catalogue::Role::database && !starts_server(words)) return {};
+  std::string elsewhere = why_it_may_be_elsewhere(service, words);
+  if (!product->is_store() && elsewhere.empty() && service.other_keys.get("env_file") != nullptr)
+    elsewhere = "its env file may choose another";
+  DataFolder result = compare_with_mounts(*product, service, words, std::move(elsewhere));
+  result.depends_on_release = std::ranges::any_of(product->layouts, [](const Layout& each) { return each.since > 0; });
+  return result;
+}
+
 }  // namespace
 
 std::string DataFolder::mount_words() const {
@@ -434,18 +448,6 @@ int postgres_major_of(const model::Service& service) {
   return needs_same_postgres_major(service) ? postgres_major(catalogue::release_tag(service)) : 0;
 }
 
-DataFolder data_folder_of(const model::Service& service) {
-  const Product* product = catalogue::product_served(service);
-  if (product == nullptr) return folder_of_other_program(service);
-  if (product->layouts.empty() && !product->is_store()) return {};
-  const std::vector<std::string> words = server_words_of(service);
-  if (product->role != catalogue::Role::database && !starts_server(words)) return {};
-  std::string elsewhere = why_it_may_be_elsewhere(service, words);
-  if (!product->is_store() && elsewhere.empty() && service.other_keys.get("env_file") != nullptr)
-    elsewhere = "its env file may choose another";
-  DataFolder result = compare_with_mounts(*product, service, words, std::move(elsewhere));
-  result.depends_on_release = std::ranges::any_of(product->layouts, [](const Layout& each) { return each.since > 0; });
-  return result;
-}
+DataFolder data_folder_of(const model::Service& service) { return service.fact<find_data_folder>(); }
 
 }  // namespace planner::stackfile

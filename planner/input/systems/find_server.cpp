@@ -70,25 +70,7 @@ void read_listed_keys(const System& system, const ProgramSettings& settings, Mem
   }
 }
 
-}  // namespace
-
-bool is_store(const model::Service& service) {
-  const catalogue::Product* product = catalogue::product_served(service);
-  return product != nullptr && product->is_store();
-}
-
-bool must_write_alone(const model::Service& service) {
-  const std::string program = program_name(service);
-  const auto is_built_on = [&](const catalogue::Product& product) {
-    return product.twice == catalogue::Twice::own_files && !product.is_store() &&
-           std::ranges::any_of(product.words, [&](std::string_view word) { return has_word(program, {word}); });
-  };
-  const catalogue::Product* product = catalogue::product_served(service);
-  return (product != nullptr && product->twice == catalogue::Twice::own_files) || server_of(service) ||
-         std::ranges::any_of(catalogue::products(), is_built_on);
-}
-
-std::optional<Server> server_of(const model::Service& service) {
+std::optional<Server> recognise_server(const model::Service& service) {
   if (model::is_run_once(service) || service.placeholder) return {};
   const std::string name = text::lower_case(service.declared_key());
   std::string image = program_name(service);
@@ -96,14 +78,14 @@ std::optional<Server> server_of(const model::Service& service) {
   const std::string words = image.starts_with('$') ? image + " " + name : image;
   const bool has_command = !service.command.empty() || !service.entrypoint.empty();
   const std::string variables = has_command ? "" : variables_in_lower_case(service);
-  std::optional<ProgramSettings> settings;
+  const ProgramSettings* settings = nullptr;
   for (const System& system : known_systems()) {
     const bool by_image = has_listed_word(words, system.images);
     const bool by_keys =
         !system.own_keys.empty() && !service.env.empty() && (has_command || may_set(variables, system.own_keys));
     if (!by_image && !by_keys && !has_command) continue;
-    if (!settings && has_listed_word(words, kTools)) return {};
-    if (!settings) settings = settings_of(service);
+    if (settings == nullptr && has_listed_word(words, kTools)) return {};
+    if (settings == nullptr) settings = &settings_of(service);
     const bool started = runs_one_of(*settings, system.servers);
     const bool own_key = by_keys && settings->find_listed(system.own_keys) != nullptr;
     if (!started && ((!by_image && !own_key) || runs_one_of(*settings, system.clients))) continue;
@@ -121,6 +103,26 @@ std::optional<Server> server_of(const model::Service& service) {
     return Server{&system, std::move(*config)};
   }
   return {};
+}
+
+}  // namespace
+
+const std::optional<Server>& server_of(const model::Service& service) { return service.fact<recognise_server>(); }
+
+bool is_store(const model::Service& service) {
+  const catalogue::Product* product = catalogue::product_served(service);
+  return product != nullptr && product->is_store();
+}
+
+bool must_write_alone(const model::Service& service) {
+  const std::string program = program_name(service);
+  const auto is_built_on = [&](const catalogue::Product& product) {
+    return product.twice == catalogue::Twice::own_files && !product.is_store() &&
+           std::ranges::any_of(product.words, [&](std::string_view word) { return has_word(program, {word}); });
+  };
+  const catalogue::Product* product = catalogue::product_served(service);
+  return (product != nullptr && product->twice == catalogue::Twice::own_files) || server_of(service) ||
+         std::ranges::any_of(catalogue::products(), is_built_on);
 }
 
 }  // namespace planner::systems

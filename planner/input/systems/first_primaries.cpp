@@ -19,7 +19,7 @@ constexpr int kLongestSafeWaitMs = 5000;
 enum class SentinelWait : std::uint8_t { short_enough, not_shown, too_long };
 
 SentinelWait wait_of(const model::Service& sentinel) {
-  const ProgramSettings settings = settings_of(sentinel);
+  const ProgramSettings& settings = settings_of(sentinel);
   const std::vector<std::string> line = split_at(after(settings.text, "down-after-milliseconds"), " \t\r\n\\\"';>");
   const Setting* variable = settings.find({"down_after_milliseconds", "down_after"});
   const std::string value = variable != nullptr ? variable->value : line.size() > 1 ? line[1] : "";
@@ -48,7 +48,7 @@ void mark_first_primaries(std::span<const NamedService> services, std::vector<mo
   // The map has the stack of each server that may start as the primary.
   std::map<std::string_view, const std::string*> stack_of;
   for (const NamedService& named : services) {
-    const std::optional<Server> server = server_of(*named.service);
+    const std::optional<Server>& server = server_of(*named.service);
     if (server && server->system->replication == model::Replication::no_data)
       waits[named.stack] = std::max(waits[named.stack], wait_of(*named.service));
     if (server && server->system->promoted_by_uses && may_start_as_primary(named, server->config))

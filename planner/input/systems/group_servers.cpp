@@ -174,7 +174,7 @@ class ServerGroups {
   }
 
   bool is_scripted(std::size_t i) const {
-    const ProgramSettings settings = settings_of(*servers_[i].named->service);
+    const ProgramSettings& settings = settings_of(*servers_[i].named->service);
     return has_word(settings.text + settings.files, {".sh", ".conf", ".config", ".json", ".hcl"});
   }
 
@@ -214,15 +214,22 @@ class ServerGroups {
   std::set<std::size_t> met_;        // These servers were joined with another.
 };
 
-void follow_lists(ServerGroups& groups, const NamedService& named) {
-  const model::Service& service = *named.service;
+/// Returns the texts of a service that may list the members of a replica set, or change them.
+std::vector<std::string> texts_on_replica_sets(const model::Service& service) {
   std::vector<std::string> texts(1);  // The command comes first, then the health check and each variable.
   for (const auto* words : {&service.entrypoint, &service.command})
     for (const model::Text& word : *words) texts.front() += plain_text(word) + " ";
   if (service.healthcheck)
     for (const model::Text& word : service.healthcheck->test) texts.push_back(plain_text(word));
   for (const model::Pair& variable : service.env) texts.push_back(plain_text(variable.value));
-  for (const std::string& text : texts) {
+  std::erase_if(texts, [](const std::string& text) {
+    return !contains_any(text, {"rs.initiate", "rs.add", "mongodb://"}) && change_not_read(text).empty();
+  });
+  return texts;
+}
+
+void follow_lists(ServerGroups& groups, const NamedService& named) {
+  for (const std::string& text : named.service->fact<texts_on_replica_sets>()) {
     if (const std::string_view change = change_not_read(text); !change.empty())
       groups.mark_uncertain(text, named.stack, change);
     for (std::string_view rest = after(text, "rs.addarb("); !rest.empty(); rest = after(rest, "rs.addarb("))

@@ -255,8 +255,9 @@ struct Server {
 };
 
 /// Recognises the system that a service runs, and reads its settings. Returns nullopt if the service is not a server of
-/// a known system, but for example a client, an exporter or a job.
-std::optional<Server> server_of(const model::Service& service);
+/// a known system, but for example a client, an exporter or a job. The result is valid until the service is edited
+/// or destroyed.
+const std::optional<Server>& server_of(const model::Service& service);
 
 /// Returns true for the server of a database, a cache or a queue, even if it is not one of known_systems().
 bool is_store(const model::Service& service);

@@ -6,11 +6,13 @@
 #include <set>
 
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/pieces.hpp"
+#include "planner/base/text/word_list.hpp"
 
 namespace planner::systems {
 namespace {
 
-constexpr std::string_view kBetweenAddresses = ", ;|&\t\r\n\\\"'[]()<>";
+constexpr text::Separators kBetweenAddresses(", ;|&\t\r\n\\\"'[]()<>");
 
 std::string with_slot_for_number(std::string name) {
   const std::size_t last = name.find_last_of("0123456789");
@@ -19,25 +21,24 @@ std::string with_slot_for_number(std::string name) {
   return name.replace(first, last + 1 - first, "{{.task.slot}}");
 }
 
-/// Adds the hosts in "scheme://user@host/path", "host:port", "1:host:port" and "tasks.host".
-void add_addresses(std::string_view all, std::vector<HostWord>& words) {
-  for (std::string entry : split_at(all, kBetweenAddresses)) {
-    entry.erase(std::min(entry.find('?'), entry.size()));
-    const std::size_t scheme = entry.find("://");
-    entry.erase(0, scheme == std::string::npos ? entry.rfind('=') + 1 : scheme + 3);
-    const std::size_t user = entry.rfind('@');
-    entry.erase(0, user + 1);
-    const std::vector<std::string> parts = split_at(entry.substr(0, entry.find('/')), ":");
-    for (std::size_t i = 0; i < parts.size(); ++i) {
-      const bool port = i + 1 < parts.size() && (text::is_digit(parts[i + 1].front()) || parts[i + 1].front() == '$');
-      if (port || (i == 0 && scheme != std::string::npos) || parts[i].starts_with("tasks."))
-        words.push_back({parts[i], true, i == 0 && scheme != std::string::npos});
-    }
+/// Adds the host in "scheme://user@host/path", "host:port", "1:host:port" and "tasks.host".
+void add_address(std::string_view entry, std::vector<HostWord>& words) {
+  static constexpr text::Separators kInEachAddress(":.");
+  if (kInEachAddress.next_in(entry) == entry.size()) return;
+  entry = entry.substr(0, entry.find('?'));
+  const std::size_t scheme = entry.find("://");
+  entry.remove_prefix(scheme == std::string::npos ? entry.rfind('=') + 1 : scheme + 3);
+  entry.remove_prefix(entry.rfind('@') + 1);
+  const std::vector<std::string> parts = split_at(entry.substr(0, entry.find('/')), ":");
+  for (std::size_t i = 0; i < parts.size(); ++i) {
+    const bool port = i + 1 < parts.size() && (text::is_digit(parts[i + 1].front()) || parts[i + 1].front() == '$');
+    if (port || (i == 0 && scheme != std::string::npos) || parts[i].starts_with("tasks."))
+      words.push_back({parts[i], true, i == 0 && scheme != std::string::npos});
   }
 }
 
-bool ends_in_one_of(const std::string& key, std::string_view list) {
-  return list.find(" " + key.substr(key.rfind('_') + 1) + " ") != std::string_view::npos;
+bool ends_in_one_of(std::string_view key, std::string_view list) {
+  return text::is_listed(key.substr(key.rfind('_') + 1), list);
 }
 
 void add_value(const Setting& setting, std::vector<HostWord>& words) {
@@ -47,12 +48,14 @@ void add_value(const Setting& setting, std::vector<HostWord>& words) {
       "realm group entrypoint entrypoints network format file dir path u a q c users roles schemas buckets scopes "
       "tags namespaces groups topics tables collections features modules plugins extensions paths "
       "pw pwd requirepass masterauth passphrase salt cookie ";
+  if (setting.value.empty()) return;
   const bool host = has_listed_word(setting.key, "host hosts hostname pghost dbhost server servers service_name dns");
   if (ends_in_one_of(setting.key, kOtherThings) || (!host && ends_in_one_of(setting.key, " name dbname "))) return;
   const bool certain = host || !ends_in_one_of(setting.key, " db database databases connection backend d ");
   const bool is_address = ends_in_one_of(setting.key, " host hosts hostname pghost dbhost ");
-  for (std::string& word : split_at(setting.value, kBetweenAddresses))
-    words.push_back({word.substr(word.rfind('@') + 1), certain, is_address});
+  kBetweenAddresses.for_each_piece(setting.value, [&](std::string_view word) {
+    words.push_back({std::string(word.substr(word.rfind('@') + 1)), certain, is_address});
+  });
 }
 
 /// A script that reads $POSTGRES_DB does not name the service db of a stack postgres.
@@ -61,9 +64,24 @@ void remove_own_variables(const ProgramSettings& settings, std::vector<HostWord>
   for (const Setting& setting : settings.settings)
     if (!setting.is_flag() && contains_any(setting.key, {"_"})) variables.insert(setting.key);
   std::erase_if(words, [&](const HostWord& word) {
+    if (!word.name.starts_with('$')) return false;
     const std::vector<std::string> parts = split_at(word.name, "${}:");
-    return word.name.starts_with('$') && !parts.empty() && variables.contains(parts.front());
+    return !parts.empty() && variables.contains(parts.front());
   });
+}
+
+/// The first label of a name in the public DNS says nothing: grafana.example.com is not the service grafana.
+bool is_public_name(const HostWord& word) {
+  const auto dots = std::ranges::count(word.name, '.');
+  if (dots == 0) return false;
+  return dots > (word.name.starts_with("tasks.") ? 2 : 1) ||
+         std::ranges::any_of(Words{".com", ".org", ".net", ".io", ".example", ".localhost", ".py", ".js", ".sh"},
+                             [&](std::string_view end) { return word.name.ends_with(end); });
+}
+
+bool waits_for_host(std::string_view program) {
+  return program == "nc" || program == "ping" ||
+         (contains_any(program, {"wait"}) && has_word(program, {"wait", "waitfor", "waitforit"}));
 }
 
 }  // namespace
@@ -121,6 +139,8 @@ std::span<const std::size_t> ServiceNames::resolve(std::string host, const std::
   host.erase(std::min(host.find(':'), host.size()));
   if (host.starts_with("tasks.")) host.erase(0, host.find('.') + 1);
   if (const std::span<const std::size_t> found = reached(host); !found.empty()) return found;
+  static constexpr text::Separators kInOtherForms("._-0123456789");
+  if (kInOtherForms.next_in(host) == host.size()) return {};
   const std::string label = host.substr(0, host.find('.'));
   for (const std::string& name : {label, with_slot_for_number(host), with_slot_for_number(label),
                                   stack.empty() ? label.substr(label.find('_') + 1) : label})
@@ -132,20 +152,13 @@ std::span<const std::size_t> ServiceNames::resolve(std::string host, const std::
 
 std::vector<HostWord> host_words_of(const ProgramSettings& settings) {
   std::vector<HostWord> words;
-  add_addresses(settings.text, words);
+  words.reserve(settings.words.size() + 2 * settings.settings.size());
+  kBetweenAddresses.for_each_piece(settings.text, [&](std::string_view entry) { add_address(entry, words); });
   for (const Setting& setting : settings.settings) add_value(setting, words);
-  for (std::size_t i = 1; i < settings.words.size(); ++i) {
-    const std::string& before = settings.words[i - 1];
-    words.push_back(
-        {settings.words[i], has_word(before, {"wait", "waitfor", "waitforit"}) || before == "nc" || before == "ping"});
-  }
+  for (std::size_t i = 1; i < settings.words.size(); ++i)
+    words.push_back({settings.words[i], waits_for_host(settings.words[i - 1])});
   remove_own_variables(settings, words);
-  // The first label of a name in the public DNS says nothing: grafana.example.com is not the service grafana.
-  std::erase_if(words, [](const HostWord& word) {
-    return std::ranges::count(word.name, '.') > (word.name.starts_with("tasks.") ? 2 : 1) ||
-           std::ranges::any_of(Words{".com", ".org", ".net", ".io", ".example", ".localhost", ".py", ".js", ".sh"},
-                               [&](std::string_view end) { return word.name.ends_with(end); });
-  });
+  std::erase_if(words, is_public_name);
   return words;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/pieces.hpp"
 
 namespace planner::systems {
 namespace {
@@ -17,7 +18,7 @@ bool begins_value(char c) { return !is_space_or_quote(c) && c != ':' && c != '='
 bool ends_value(char c) { return is_space_or_quote(c) || is_bracket(c) || c == ',' || c == ';'; }
 
 /// Returns the position of the first character from `from` on that matches, or else the length of the line.
-std::size_t first_that(bool (*matches)(char), std::string_view line, std::size_t from) {
+std::size_t first_that(const auto& matches, std::string_view line, std::size_t from) {
   while (from < line.size() && !matches(line[from])) ++from;
   return from;
 }
@@ -36,10 +37,10 @@ bool is_switch_or_count(std::string_view value) {
 
 /// Addresses look like settings: "replica:6379", "learner=http://db:2380".
 bool is_assignment(std::string_view name, std::string_view between, std::string_view value) {
-  if (value.starts_with("//") || contains_any(value, {"://"})) return false;
-  if (between == ":") return value.empty() || is_switch_or_count(value);
-  if (contains_any(between, {":", "="})) return true;
-  return contains_any(name, {"-", "_"}) && is_switch_or_count(value);
+  const bool is_plain = between == ":" ? value.empty() || is_switch_or_count(value)
+                                       : !std::ranges::all_of(between, is_space_or_quote) ||
+                                             (contains_any(name, {"-", "_"}) && is_switch_or_count(value));
+  return is_plain && !value.starts_with("//") && !contains_any(value, {"://"});
 }
 
 void add_settings_of_line(std::string_view line, std::vector<Setting>& settings) {
@@ -60,7 +61,9 @@ void add_settings_of_line(std::string_view line, std::vector<Setting>& settings)
 
 std::vector<Setting> settings_within(std::string_view text) {
   std::vector<Setting> settings;
-  for (const std::string& line : split_at(text, "\n")) add_settings_of_line(without_comment(line), settings);
+  static constexpr text::Separators kLineBreak("\n");
+  kLineBreak.for_each_piece(text,
+                            [&](std::string_view line) { add_settings_of_line(without_comment(line), settings); });
   return settings;
 }
 

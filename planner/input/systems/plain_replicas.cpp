@@ -13,10 +13,10 @@ namespace {
 
 /// Returns the host that the service replicates from, or an empty string if its settings show none.
 std::string followed_host(const model::Service& service) {
-  const std::optional<Server> server = server_of(service);
+  const std::optional<Server>& server = server_of(service);
   if (server && server->system->promoted_by_uses) return server->config.peers.empty() ? "" : server->config.peers[0];
   if ((server && !server->config.sign.empty()) || catalogue::database_served(service).empty()) return "";
-  const ProgramSettings settings = settings_of(service);
+  const ProgramSettings& settings = settings_of(service);
   if (const std::string mode = settings.value({"replication_mode"}); mode == "master" || mode == "primary") return "";
   // The official images read no such variable, but a script in them may.
   const bool may_read = !catalogue::image_owner(service).empty() || !catalogue::is_public_image(service) ||
@@ -27,7 +27,7 @@ std::string followed_host(const model::Service& service) {
 }
 
 bool is_redis_sentinel(const NamedService& named) {
-  const std::optional<Server> server = server_of(*named.service);
+  const std::optional<Server>& server = server_of(*named.service);
   return server && server->system->replication == model::Replication::no_data;
 }
 

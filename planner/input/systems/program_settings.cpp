@@ -2,13 +2,12 @@
 #include "planner/input/systems/program_settings.hpp"
 
 #include <algorithm>
-#include <array>
 #include <charconv>
-#include <climits>
 
 #include "planner/base/docker/passwords.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/pieces.hpp"
 #include "planner/base/text/wording.hpp"
 
 namespace planner::systems {
@@ -57,18 +56,63 @@ std::string key_of_flag(std::string_view name) {
 }
 
 /// Reads "--name=value", "--name value", "-name" and "NAME=value". Returns all words.
-std::vector<std::string> add_flags(std::string_view line, std::vector<Setting>& settings) {
-  std::vector<std::string> words = split_at(line, " \t\r\n\\\"'");
+std::vector<std::string_view> add_flags(std::string_view line, std::vector<Setting>& settings) {
+  static constexpr text::Separators kBetweenWords(" \t\r\n\\\"'");
+  std::vector<std::string_view> words;
+  kBetweenWords.for_each_piece(line, [&](std::string_view word) { words.push_back(word); });
   for (std::size_t i = 0; i < words.size(); ++i) {
-    const std::string& word = words[i];
+    const std::string_view word = words[i];
     const std::size_t equals = std::min(word.find('='), word.size());
     if (equals == 0 || (!word.starts_with('-') && equals == word.size())) continue;
-    std::string value = word.substr(std::min(equals + 1, word.size()));
+    std::string_view value = word.substr(std::min(equals + 1, word.size()));
     if (value.empty() && i + 1 < words.size() && !words[i + 1].starts_with('-')) value = words[i + 1];
-    if (value.ends_with(';')) value.pop_back();
-    settings.push_back({word.substr(0, equals), key_of_flag(word.substr(0, equals)), text::lower_case(value)});
+    if (value.ends_with(';')) value.remove_suffix(1);
+    const std::string_view name = word.substr(0, equals);
+    settings.push_back({std::string(name), key_of_flag(name), text::lower_case(value)});
   }
   return words;
+}
+
+/// Returns the last component of a path, up to a semicolon. Returns nullopt for an address or an assignment.
+std::optional<std::string_view> program_in(std::string_view word) {
+  static constexpr text::Separators kMarks(":=/;");
+  if (kMarks.next_in(word) == word.size()) return word;
+  if (contains_any(word, {":", "="})) return std::nullopt;
+  return word.substr(word.rfind('/') + 1, word.find(';') - word.rfind('/') - 1);
+}
+
+ProgramSettings read_settings(const model::Service& service) {
+  ProgramSettings result;
+  result.image = catalogue::plain_image(service);
+  if (result.image.starts_with("docker.io/")) result.image.erase(0, result.image.find('/') + 1);
+  for (const auto* texts : {&service.entrypoint, &service.command})
+    for (const model::Text& each : *texts) result.text += without_url_passwords(as_written(each), " \n") + " ";
+  result.command = text::lower_case(result.text);
+  const std::vector<std::string_view> words = add_flags(result.text, result.settings);
+  result.words.reserve(words.size());
+  for (const std::string_view word : words)
+    if (const std::optional<std::string_view> program = program_in(word))
+      result.words.push_back(text::lower_case(*program));
+  result.text = result.command;
+  result.settings.reserve(result.settings.size() + service.env.size());
+  for (const auto& [name, value] : service.env) {
+    const std::string written = without_url_passwords(as_written(value), "\n"), key = key_of(*name);
+    if (has_word(key, {"_flags", "_args", "_opts", "_options"}) ||
+        (key.ends_with("_config") && contains_any(written, {"\n"})))
+      add_flags(written, result.settings);
+    const std::size_t begin = std::min(written.find_first_not_of("\"' "), written.size());
+    const std::size_t end = std::max(written.find_last_not_of("\"' \n") + 1, begin);
+    result.settings.push_back({*name, key, text::lower_case(written.substr(begin, end - begin))});
+    result.text.append("\n").append(text::lower_case(written));
+  }
+  for (const model::Mount& mount : service.volumes)
+    result.files += plain_text(service.source_in_stack(mount)) + " " + plain_text(mount.target) + " ";
+  for (const auto* grants : {&service.configs, &service.secrets})
+    for (const model::FileGrant& grant : *grants)
+      result.files += plain_text(service.source_in_stack(grant)) + " " + plain_text(grant.target) + " ";
+  result.settings.shrink_to_fit();
+  result.text.shrink_to_fit();
+  return result;
 }
 
 }  // namespace
@@ -109,34 +153,7 @@ bool ProgramSettings::runs(Words names) const {
   return std::find_first_of(words.begin(), words.end(), names.begin(), names.end()) != words.end();
 }
 
-ProgramSettings settings_of(const model::Service& service) {
-  ProgramSettings result;
-  result.image = catalogue::plain_image(service);
-  if (result.image.starts_with("docker.io/")) result.image.erase(0, result.image.find('/') + 1);
-  for (const auto* texts : {&service.entrypoint, &service.command})
-    for (const model::Text& each : *texts) result.text += without_url_passwords(as_written(each), " \n") + " ";
-  result.command = text::lower_case(result.text);
-  for (const std::string& word : add_flags(result.text, result.settings))
-    if (word.find_first_of(":=") == std::string::npos)
-      result.words.push_back(text::lower_case(word.substr(word.rfind('/') + 1, word.find(';') - word.rfind('/') - 1)));
-  for (const auto& [name, value] : service.env) {
-    const std::string written = without_url_passwords(as_written(value), "\n"), key = key_of(*name);
-    if (has_word(key, {"_flags", "_args", "_opts", "_options"}) ||
-        (key.ends_with("_config") && contains_any(written, {"\n"})))
-      add_flags(written, result.settings);
-    const std::size_t begin = std::min(written.find_first_not_of("\"' "), written.size());
-    const std::size_t end = std::max(written.find_last_not_of("\"' \n") + 1, begin);
-    result.settings.push_back({*name, key, text::lower_case(written.substr(begin, end - begin))});
-    result.text += "\n" + written;
-  }
-  result.text = text::lower_case(result.text);
-  for (const model::Mount& mount : service.volumes)
-    result.files += plain_text(service.source_in_stack(mount)) + " " + plain_text(mount.target) + " ";
-  for (const auto* grants : {&service.configs, &service.secrets})
-    for (const model::FileGrant& grant : *grants)
-      result.files += plain_text(service.source_in_stack(grant)) + " " + plain_text(grant.target) + " ";
-  return result;
-}
+const ProgramSettings& settings_of(const model::Service& service) { return service.fact<read_settings>(); }
 
 std::string key_of(std::string_view name) {
   std::string key = text::lower_case(name.substr(std::min(name.find_first_not_of('-'), name.size())));
@@ -152,15 +169,8 @@ std::string value_not_shown(const Setting& setting) {
 std::string plain_text(const model::Text& text) { return text::lower_case(as_written(text)); }
 
 std::vector<std::string> split_at(std::string_view text, std::string_view separators) {
-  // A service may have a script of many pages, and find_first_of searches the separators anew for each letter.
-  std::array<bool, UCHAR_MAX + 1> separates{};
-  for (const char each : separators) separates[static_cast<unsigned char>(each)] = true;
   std::vector<std::string> parts;
-  for (std::size_t begin = 0, end = 0; begin < text.size(); begin = end + 1) {
-    end = begin;
-    while (end < text.size() && !separates[static_cast<unsigned char>(text[end])]) ++end;
-    if (end > begin) parts.emplace_back(text.substr(begin, end - begin));
-  }
+  text::Separators(separators).for_each_piece(text, [&](std::string_view part) { parts.emplace_back(part); });
   return parts;
 }
 

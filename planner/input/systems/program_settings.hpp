@@ -61,8 +61,8 @@ struct ProgramSettings {
 };
 
 /// Collects the settings from the entrypoint, the command and the environment, including flags inside variables such as
-/// JAVA_OPTS.
-ProgramSettings settings_of(const model::Service& service);
+/// JAVA_OPTS. The result is valid until the service is edited or destroyed.
+const ProgramSettings& settings_of(const model::Service& service);
 
 /// Normalises a name: "--initial-cluster" and "INITIAL.CLUSTER" both give "initial_cluster".
 std::string key_of(std::string_view name);

@@ -35,14 +35,16 @@ std::string scripts_of(const model::Service& service) {
 }
 
 /// The proxy of a recipe decides how soon clients reach another member.
-bool is_proxy_with_other_checks(const std::string& text) {
+bool is_proxy_with_other_checks(const model::Service& service) {
+  const std::string text = scripts_of(service);
   return text.find("on-marked-down shutdown-sessions") != std::string::npos &&
          text.find("/tmp/haproxy.cfg") != std::string::npos &&
          text.find(" inter 1s fall 3 rise 1 ") == std::string::npos;
 }
 
-/// Returns null if the text is not that of a member of a recipe.
-const MeasuredRecipe* recipe_with_member(const std::string& text) {
+/// Returns null if the service is not a member of a recipe.
+const MeasuredRecipe* recipe_with_member(const model::Service& service) {
+  const std::string text = scripts_of(service);
   const auto is_there = [&](std::string_view mark) { return text.find(mark) != std::string::npos; };
   for (const MeasuredRecipe& recipe : kMeasuredRecipes)
     if (std::ranges::all_of(recipe.marks, is_there)) return &recipe;
@@ -61,9 +63,9 @@ void mark_recipes(std::span<const NamedService> services, std::vector<model::Dat
   std::map<std::string_view, const MeasuredRecipe*> members;
   for (const NamedService& named : services) {
     if (named.service->entrypoint.empty()) continue;
-    const std::string text = scripts_of(*named.service);
-    if (is_proxy_with_other_checks(text)) return;
-    if (const MeasuredRecipe* recipe = recipe_with_member(text)) members.emplace(named.service->name, recipe);
+    if (named.service->fact<is_proxy_with_other_checks>()) return;
+    if (const MeasuredRecipe* recipe = named.service->fact<recipe_with_member>())
+      members.emplace(named.service->name, recipe);
   }
   const auto is_member = [&](const std::string& name) { return members.contains(name); };
   for (model::DataQuorum& quorum : quorums)

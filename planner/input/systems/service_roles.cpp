@@ -56,7 +56,9 @@ class RoleFinder {
       if (bystanders_.contains(services[i].service->name)) mark_bystander(i);
   }
 
-  Roles find() {
+  Roles find(Uses uses) {
+    const auto may_be_off = [](const NamedService& named) { return named.service->count() == 0; };
+    const bool infers = uses == Uses::inferred || std::ranges::any_of(services_, may_be_off);
     for (std::size_t i = 0; i < services_.size(); ++i) {
       const model::Service& service = *services_[i].service;
       if (const model::Pair* label = label_named(service, model::kOptionalLabel))
@@ -66,7 +68,7 @@ class RoleFinder {
         follow_uses(i, *service.uses, "uses", roles_.in_spec);
       else if (const model::Pair* label = label_named(service, model::kUsesLabel))
         follow_uses(i, names_in(*label), fmt::format("deploy.labels.{}", model::kUsesLabel), roles_.in_label);
-      else if (!service.placeholder)
+      else if (infers && !service.placeholder)
         infer_uses(i);
       if (roles_.of[i].proxy) add_routes(i);
     }
@@ -270,8 +272,8 @@ void RoleFinder::add_routes(std::size_t proxy) {
 
 }  // namespace
 
-Roles find_roles(std::span<const NamedService> services, std::span<const model::DataQuorum> quorums) {
-  return RoleFinder(services, quorums).find();
+Roles find_roles(std::span<const NamedService> services, std::span<const model::DataQuorum> quorums, Uses uses) {
+  return RoleFinder(services, quorums).find(uses);
 }
 
 }  // namespace planner::systems

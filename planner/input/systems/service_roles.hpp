@@ -24,7 +24,12 @@ struct Roles {
   std::vector<text::Finding> in_label{};
 };
 
+/// Inferring what a service uses means searching its scripts for hosts. With `unneeded`, the members `uses`, `routes`,
+/// `bound_to` and `agent` of a role mean nothing. All else is the same.
+enum class Uses { inferred, unneeded };
+
 /// Finds the roles. `quorums` has all groups of replicating servers among the services, both declared and inferred.
-Roles find_roles(std::span<const NamedService> services, std::span<const model::DataQuorum> quorums);
+Roles find_roles(std::span<const NamedService> services, std::span<const model::DataQuorum> quorums,
+                 Uses uses = Uses::inferred);
 
 }  // namespace planner::systems

@@ -81,7 +81,7 @@ bool runs_once(const NamedService& named, const VolumeUsers& users) {
   if (takes_requests(named) || has_check_of_server(service) || has_volume_of_its_own(named, users)) return false;
   std::string words = short_name(named) + " " + program_name(service);
   // A server may migrate its database before it starts, so only a command that is nothing else counts.
-  if (const ProgramSettings settings = settings_of(service);
+  if (const ProgramSettings& settings = settings_of(service);
       never && service.volumes.empty() && !contains_any(settings.command, {"&&", ";"}))
     for (const std::string& word : settings.words) words += word.starts_with('-') ? "" : " " + word;
   return has_word_among(words, kChores) || (never && has_word_among(words, kChoresIfNever));

@@ -2,6 +2,7 @@
 #include "planner/input/systems/store_hosts.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "planner/base/catalogue/plain_image.hpp"
 
@@ -22,29 +23,27 @@ std::set<Variable> common_variables(std::span<const NamedService> services) {
 StoreHosts::StoreHosts(std::span<const NamedService> services, const ServiceNames& names)
     : services_(services), names_(names), shared_(common_variables(services)) {}
 
-const System* StoreHosts::system_of(std::size_t service) {
-  const auto [known, fresh] = systems_.try_emplace(service, nullptr);
-  if (const std::optional<Server> server = fresh ? server_of(*services_[service].service) : std::nullopt)
-    known->second = server->system;
-  return known->second;
-}
-
-std::vector<HostWord> StoreHosts::of(const NamedService& store) {
+std::vector<HostWord> StoreHosts::of(const NamedService& store) const {
   const model::Service& service = *store.service;
-  model::Service alone{.command = service.command, .entrypoint = service.entrypoint};
+  model::Service alone{.command = service.command, .entrypoint = service.entrypoint}, common;
   for (const model::Pair& variable : service.env)
-    if (!shared_.contains({*variable.name, *variable.value})) alone.env.push_back(variable);
+    (shared_.contains({*variable.name, *variable.value}) ? common : alone).env.push_back(variable);
+  if (common.env.empty()) return host_words_of(settings_of(service));
   std::vector<HostWord> words = host_words_of(settings_of(alone));
-  const std::optional<Server> server = alone.env.size() < service.env.size() ? server_of(service) : std::nullopt;
+  const std::optional<Server>& server = server_of(service);
   if (!server) return words;
   std::set<const std::size_t*> peers;
   for (const std::string& peer : server->config.peers) peers.insert(names_.resolve(peer, store.stack).data());
   const std::vector<std::string> electors = split_at(server->system->uses, ",");
-  for (HostWord& word : host_words_of(settings_of(service))) {
+  ProgramSettings rest = settings_of(common);
+  // The names tell which variables are the store's own.
+  for (const Setting& setting : settings_of(service).settings)
+    rest.settings.push_back({setting.written, setting.key, ""});
+  for (HostWord& word : host_words_of(rest)) {
     const std::span<const std::size_t> named = names_.resolve(word.name, store.stack);
     if (named.empty()) continue;
-    const System* system = system_of(named.front());
-    if (peers.contains(named.data()) || (system != nullptr && std::ranges::count(electors, system->name) > 0))
+    const std::optional<Server>& other = server_of(*services_[named.front()].service);
+    if (peers.contains(named.data()) || (other && std::ranges::count(electors, other->system->name) > 0))
       words.push_back(std::move(word));
   }
   return words;

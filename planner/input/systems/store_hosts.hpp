@@ -3,7 +3,6 @@
 // gives a store the application's variables too, such as REDIS_HOST. The store does not read those variables, so they
 // must not count as its dependencies. A NamedService is a Swarm service with its host name and the name of its stack,
 // and `services` lists all that are analysed.
-#include <map>
 #include <set>
 #include <span>
 #include <string>
@@ -28,18 +27,13 @@ class StoreHosts {
   /// word may also be a database name or a subcommand. The common_variables are taken to be the application's. They are
   /// skipped unless they name another member of the store's cluster, or a server through which the store elects its
   /// primary, as Patroni does through etcd.
-  std::vector<HostWord> of(const NamedService& store);
+  std::vector<HostWord> of(const NamedService& store) const;
 
  private:
-  /// Returns the clustered product that the service with this index runs, or null if it is not a known server.
-  const System* system_of(std::size_t service);
-
   std::span<const NamedService> services_;
   const ServiceNames& names_;
   /// The set is the result of common_variables.
   std::set<Variable> shared_;
-  /// The map caches the results of system_of.
-  std::map<std::size_t, const System*> systems_;
 };
 
 }  // namespace planner::systems

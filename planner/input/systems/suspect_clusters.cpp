@@ -48,7 +48,7 @@ bool is_lone_database(const model::Service& service) {
 bool works_alone(const NamedService& named) {
   const model::Service& service = *named.service;
   if (!catalogue::database_served(service).empty()) return is_lone_database(service);
-  const std::optional<Server> server = server_of(service);
+  const std::optional<Server>& server = server_of(service);
   // Clients often spread their keys over several separate servers of Redis, and can do without one.
   if (server && !server->system->promoted_by_uses && is_unjoined(named)) return true;
   return is_web_application(service) || (service.is_global() && !is_store(service) && !server);
@@ -75,7 +75,7 @@ bool tasks_name_each_other(const NamedService& named) {
   constexpr std::string_view kListsOfPeers =
       "seed seeds seednodes peer peers peerlist join cluster clusters clustering clusternodes clustermembers discovery "
       "member members memberlist membership raft gossip";
-  const ProgramSettings settings = settings_of(*named.service);
+  const ProgramSettings& settings = settings_of(*named.service);
   // Portainer's agents find each other, but each serves its own node.
   if (settings.text.empty() || has_word(*named.service->image, {"portainer/agent"})) return false;
   const std::vector<std::string> names = own_names(named);
@@ -120,7 +120,7 @@ bool siblings_name_each_other(const Siblings& siblings) {
 /// would.
 bool is_primary_with_standbys(const Siblings& siblings) {
   const auto is_plain = [](const NamedService* each) {
-    const ProgramSettings settings = settings_of(*each->service);
+    const ProgramSettings& settings = settings_of(*each->service);
     const std::string all = settings.image + " " + settings.text + " " + settings.files;
     return !catalogue::database_served(*each->service).empty() &&
            !has_word(settings.image, {"mongo", "mongodb", "cockroach", "cockroachdb"}) && !names_known_cluster(all) &&
@@ -214,7 +214,7 @@ bool is_web_application(const model::Service& service) {
     return label.name->starts_with("traefik.http.") || label.name->starts_with("traefik.frontend.") ||
            has_word(label.name->substr(0, label.name->find('.')), {"caddy"});
   };
-  const ProgramSettings settings = settings_of(service);
+  const ProgramSettings& settings = settings_of(service);
   const bool has_database =
       settings.find({"database_url", "db_host", "database_host", "postgres_host", "mysql_host"}) != nullptr;
   return !is_store(service) && !server_of(service) &&

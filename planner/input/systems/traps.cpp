@@ -53,7 +53,7 @@ std::string check_that_needs_peers(const System& system, const Member& member, c
 const model::PortMapping* port_that_may_be_announced(const System& system, const model::Service& service) {
   const auto port = std::ranges::find_if(service.ports, [](const model::PortMapping& each) { return !each.is_host(); });
   if (system.announce.empty() || port == service.ports.end()) return nullptr;
-  const ProgramSettings settings = settings_of(service);
+  const ProgramSettings& settings = settings_of(service);
   if (has_settings_elsewhere(settings) || has_word(settings.text, {"advertise_addr", "bind_addr", "$("}))
     return nullptr;
   for (const std::string& key : split_at(system.announce, " "))
@@ -65,7 +65,7 @@ const model::PortMapping* port_that_may_be_announced(const System& system, const
 }
 
 std::string changing_identity(const System& system, const Member& member) {
-  const ProgramSettings settings = settings_of(*member.named->service);
+  const ProgramSettings& settings = settings_of(*member.named->service);
   const std::string& hostname = member.named->hostname;
   const bool host_changes = hostname.empty() || is_new_with_each_task(hostname);
   if (const Setting* own = settings.find_listed(system.identity); own != nullptr && !own->has_key("cluster_name")) {
@@ -77,7 +77,7 @@ std::string changing_identity(const System& system, const Member& member) {
 
 const model::Service* primary_behind_virtual_ip(const NamedService& replica, std::span<const NamedService> services,
                                                 const ServiceNames& names) {
-  const ProgramSettings settings = settings_of(*replica.service);
+  const ProgramSettings& settings = settings_of(*replica.service);
   // Bitnami's images announce the address of the container by themselves.
   if (has_word(settings.text, {"announce-ip"}) || has_word(settings.files, {".conf"}) ||
       settings.find({"replication_mode"}) != nullptr)
@@ -112,7 +112,7 @@ std::string why_it_may_not_form(const System& system, const std::vector<Member>&
 bool is_database_without_replication(const model::Service& service) {
   const std::string_view database = catalogue::database_served(service);
   if (database.empty() || database.starts_with("CockroachDB")) return false;
-  const ProgramSettings settings = settings_of(service);
+  const ProgramSettings& settings = settings_of(service);
   std::string all = settings.text + " " + program_name(service);
   for (const Setting& setting : settings.settings) all += " " + setting.key;
   return !names_known_cluster(all) && !has_word(all, {"replica", "replicas", "replicate", "replication", "replicaset",

@@ -16,7 +16,7 @@ namespace planner::systems {
 namespace {
 
 bool may_hide_settings(const model::Service& service) {
-  const ProgramSettings settings = settings_of(service);
+  const ProgramSettings& settings = settings_of(service);
   const auto may_join = [](const Setting& setting) {
     return has_listed_word(
         setting.key,
@@ -39,7 +39,7 @@ bool claims_a_cluster(const model::DataQuorum& quorum, const model::Service& mem
 std::string server_name_of(const model::Service& service) {
   if (const std::string_view database = catalogue::database_served(service); !database.empty())
     return std::string(database);
-  const std::optional<Server> server = server_of(service);
+  const std::optional<Server>& server = server_of(service);
   return server ? std::string(server->system->name) : "";
 }
 
@@ -47,7 +47,7 @@ std::string server_name_of(const model::Service& service) {
 
 bool is_unjoined(const NamedService& named) {
   const model::Service& service = *named.service;
-  const std::optional<Server> server = server_of(service);
+  const std::optional<Server>& server = server_of(service);
   const bool alone =
       server ? server->config.sign.empty() && server->config.peers.empty() : is_database_without_replication(service);
   return alone && !named.has_unread_variables && !names_known_cluster(program_name(service)) &&

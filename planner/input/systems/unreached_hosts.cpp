@@ -68,19 +68,18 @@ class NetworkNames {
 }  // namespace
 
 std::vector<Setting> settings_with_addresses(const model::Service& service) {
-  ProgramSettings all = settings_of(service);
-  all.settings.push_back({"its command", "", all.command});
-  if (const std::optional<Server> server = server_of(service))
+  std::vector<Setting> all = settings_of(service).settings;
+  all.push_back({"its command", "", settings_of(service).command});
+  if (const std::optional<Server>& server = server_of(service))
     for (const std::string& peer : server->config.peers)
-      all.settings.push_back({"its list of peers", "host", peer.substr(0, peer.find(':'))});
-  return std::move(all.settings);
+      all.push_back({"its list of peers", "host", peer.substr(0, peer.find(':'))});
+  return all;
 }
 
 std::vector<std::string> connected_hosts(const Setting& setting) {
   constexpr std::string_view kNotConnected =
       "image origin origins cors allowed trusted redirect callback public external virtual advertise advertised "
       "announce listen listeners bind no_proxy issuer audience restic user uid";
-  if (has_listed_word(setting.key, kNotConnected)) return {};
   ProgramSettings value_alone;
   value_alone.text = setting.value;
   std::vector<std::string> hosts;
@@ -88,6 +87,7 @@ std::vector<std::string> connected_hosts(const Setting& setting) {
   for (const std::string_view key : {"host", "hosts", "pghost", "dbhost", "addr", "address"})
     if (setting.has_key(key))
       for (std::string& word : split_at(setting.value, ", ")) hosts.push_back(std::move(word));
+  if (!hosts.empty() && has_listed_word(setting.key, kNotConnected)) return {};
   return hosts;
 }
 

@@ -11,6 +11,7 @@
 #include <map>
 #include <set>
 
+#include "planner/base/text/pieces.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/systems/nested_settings.hpp"
 
@@ -41,9 +42,10 @@ bool is_variable_for(const System& system, const Setting& setting) {
                              [&](std::string_view list) { return has_listed_word(first, list); });
 }
 
-/// Returns the flags of the service, the variables that are meant for the system, and the settings nested in both.
-std::vector<Setting> own_settings(const System& system, const model::Service& service) {
-  const ProgramSettings all = settings_of(service);
+/// Returns the flags of a server, the variables that are meant for its system, and the settings nested in both.
+std::vector<Setting> own_settings(const model::Service& service) {
+  const System& system = *server_of(service)->system;
+  const ProgramSettings& all = settings_of(service);
   std::vector<Setting> own;
   const auto add_nested = [&](Setting nested) {
     // An empty value would look like one that a snapshot has left out.
@@ -53,7 +55,8 @@ std::vector<Setting> own_settings(const System& system, const model::Service& se
   for (const Setting& setting : all.settings) {
     if (!setting.is_flag() && !is_variable_for(system, setting)) continue;
     own.push_back(setting);
-    if (!has_listed_word(setting.key, kSideMatters)) std::ranges::for_each(settings_within(setting.value), add_nested);
+    const std::vector<Setting> nested = settings_within(setting.value);
+    if (!nested.empty() && !has_listed_word(setting.key, kSideMatters)) std::ranges::for_each(nested, add_nested);
   }
   for (Setting& setting : settings_within(all.command))  // A key of a single word is more often part of a message.
     if (contains_any(setting.key, {"_"}) && is_variable_for(system, setting)) add_nested(std::move(setting));
@@ -68,12 +71,16 @@ bool has_value(const Setting& setting, std::string_view value) {
 
 /// `list` is a field of SettingWords.
 bool is_listed(const Setting& setting, std::string_view list) {
-  return std::ranges::any_of(split_at(list, " "), [&](std::string_view entry) {
+  const auto matches = [&](std::string_view entry) {
     if (entry.ends_with('*')) return has_word(setting.key, {entry.substr(0, entry.size() - 1)});
     const std::size_t equals = entry.find('=');
     return setting.has_key(entry.substr(0, equals)) &&
            (equals == std::string_view::npos || has_value(setting, entry.substr(equals + 1)));
-  });
+  };
+  static constexpr text::Separators kBetweenEntries(" ");
+  bool found = false;
+  kBetweenEntries.for_each_piece(list, [&](std::string_view entry) { found = found || matches(entry); });
+  return found;
 }
 
 bool touches_replication(const System& system, const Setting& setting) {
@@ -83,20 +90,33 @@ bool touches_replication(const System& system, const Setting& setting) {
          !has_listed_word(last, kWhereabouts);
 }
 
+bool is_read(const System& system, const Setting& setting) {
+  return is_listed(setting, system.settings.read) || is_listed(setting, system.copies.keys);
+}
+
+std::optional<Setting> first_not_understood(const model::Service& server) {
+  const System& system = *server_of(server)->system;
+  for (const Setting& setting : server.fact<own_settings>())
+    if (is_read(system, setting)
+            ? !setting.is_shown()
+            : touches_replication(system, setting) && !is_listed(setting, system.settings.harmless))
+      return setting;
+  return std::nullopt;
+}
+
 std::string uncertainty_about(const System& system, const std::string& service, const Setting& setting) {
-  if (is_listed(setting, system.settings.read) || is_listed(setting, system.copies.keys))
-    return setting.is_shown() ? "" : value_not_shown(setting);
-  if (!touches_replication(system, setting) || is_listed(setting, system.settings.harmless)) return "";
+  if (is_read(system, setting)) return value_not_shown(setting);
   return fmt::format("{} has the setting {}, and swarmplan does not know how that changes what {} survives", service,
                      text::shortened(setting.written), system.name);
 }
 
 /// A member without the setting has its default, which is one more value.
-std::string uncertainty_about_sites(const System& system, const std::map<std::string, std::vector<Setting>>& members) {
+std::string uncertainty_about_sites(const System& system, const std::map<std::string, const model::Service*>& members) {
   for (const std::string& key : split_at(system.settings.alike, " ")) {
     std::set<std::string> values;
     std::string written;
-    for (const auto& [service, settings] : members) {
+    for (const auto& [name, service] : members) {
+      const std::vector<Setting>& settings = service->fact<own_settings>();
       const auto found = std::ranges::find_if(settings, [&](const Setting& each) { return each.has_key(key); });
       values.insert(found == settings.end() ? "" : found->value);
       if (found != settings.end() && written.empty()) written = found->written;
@@ -114,13 +134,11 @@ std::string uncertainty_about_sites(const System& system, const std::map<std::st
 
 std::string setting_not_understood(const System& system, const std::vector<Member>& group) {
   // The members are sorted by name, so the order of the file does not matter.
-  std::map<std::string, std::vector<Setting>> members;
-  for (const Member& member : group)
-    members.emplace(member.named->service->name, own_settings(system, *member.named->service));
-  for (const auto& [service, settings] : members)
-    for (const Setting& setting : settings)
-      if (std::string uncertainty = uncertainty_about(system, service, setting); !uncertainty.empty())
-        return uncertainty;
+  std::map<std::string, const model::Service*> members;
+  for (const Member& member : group) members.emplace(member.named->service->name, member.named->service);
+  for (const auto& [name, service] : members)
+    if (const std::optional<Setting>& setting = service->fact<first_not_understood>())
+      return uncertainty_about(system, name, *setting);
   return uncertainty_about_sites(system, members);
 }
 

@@ -1,6 +1,7 @@
 #include "planner/input/systems/whole_words.hpp"
 
 #include <algorithm>
+#include <cstdint>
 
 #include "planner/base/text/ascii.hpp"
 
@@ -22,6 +23,9 @@ std::size_t find_word(std::string_view text, std::string_view word) {
   return std::string_view::npos;
 }
 
+/// Several letters share a bit, so a set of these bits can only rule a word out.
+std::uint64_t bit_of(char letter) { return std::uint64_t{1} << (static_cast<unsigned char>(letter) % 64U); }
+
 }  // namespace
 
 bool has_word(std::string_view text, Words words) {
@@ -30,9 +34,14 @@ bool has_word(std::string_view text, Words words) {
 }
 
 bool has_listed_word(std::string_view text, std::string_view list) {
-  for (std::size_t begin = 0, end = 0; begin < list.size(); begin = end + 1) {
-    end = std::min(list.find(' ', begin), list.size());
-    if (find_word(text, list.substr(begin, end - begin)) != std::string_view::npos) return true;
+  std::uint64_t of_text = 0;
+  for (const char letter : text) of_text |= bit_of(letter);
+  for (auto begin = list.begin(); begin != list.end();) {
+    std::uint64_t of_word = 0;
+    auto end = begin;
+    for (; end != list.end() && *end != ' '; ++end) of_word |= bit_of(*end);
+    if ((of_word & ~of_text) == 0 && find_word(text, {begin, end}) != std::string_view::npos) return true;
+    begin = end == list.end() ? end : end + 1;
   }
   return false;
 }

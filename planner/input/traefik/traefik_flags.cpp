@@ -42,10 +42,12 @@ std::string_view bare(std::string_view word) {
 /// spaces, as in "--providers.swarm.constraints=Label(`a`, `b`)".
 std::vector<std::string> words_in(std::string_view line) {
   std::vector<std::string> words;
+  const auto is_before_flag = [&](std::size_t at) {
+    return line[at] == ' ' && at + 2 < line.size() && line[at + 2] == '-' && bare(line.substr(at, 4)).starts_with("--");
+  };
   for (std::size_t begin = 0, end = 0; begin < line.size(); begin = end + 1) {
     end = begin;
-    while (end < line.size() && line[end] != '\n' && !(line[end] == ' ' && bare(line.substr(end, 4)).starts_with("--")))
-      ++end;
+    while (end < line.size() && line[end] != '\n' && !is_before_flag(end)) ++end;
     const std::string_view piece = bare(line.substr(begin, end - begin));
     const std::size_t split = piece.starts_with("--") ? piece.find_first_of("= ") : std::string_view::npos;
     if (!piece.empty()) words.emplace_back(piece.substr(0, split));

@@ -65,7 +65,9 @@ Labels read_labels(const std::vector<model::Pair>& labels) {
 }
 
 std::vector<std::string> label_path(const model::Text& name) {
-  std::vector<std::string> path(1);
+  std::vector<std::string> path;
+  path.reserve(1 + static_cast<std::size_t>(std::ranges::count(*name, '.')));
+  path.emplace_back();
   for (const char letter : name.how() == model::Given::at_deploy ? docker::with_variables_as(*name, "$") : *name) {
     if (letter == '.')
       path.emplace_back();

@@ -37,6 +37,8 @@ std::optional<Endpoint> endpoint_at(std::string_view address, const text::Source
   return Endpoint{is_hidden ? "" : text::lower_case(host), where, how == model::Given::by_default};
 }
 
+Providers read_providers(const model::Service& service) { return providers_of(flags_of(service)); }
+
 }  // namespace
 
 bool is_traefik(const model::Service& service) { return catalogue::program_name(service).ends_with("traefik"); }
@@ -76,11 +78,11 @@ Providers providers_of(std::span<const Flag> flags) {
   return {swarm_mode || enables(flags, "providers.swarm"), !swarm_mode && enables(flags, "providers.docker")};
 }
 
-Providers providers_of(const model::Service& service) { return providers_of(flags_of(service)); }
+Providers providers_of(const model::Service& service) { return service.fact<read_providers>(); }
 
 std::optional<Endpoint> remote_endpoint_of(const model::Service& proxy) {
+  if (!providers_of(proxy).services) return std::nullopt;
   const std::vector<Flag> flags = flags_of(proxy);
-  if (!providers_of(flags).services) return std::nullopt;
   if (const model::Pair* host = docker_host_of(proxy))
     return endpoint_at(*host->value, host->value.where, host->value.how());
   const bool is_version_3 = enables(flags, "providers.swarm");

@@ -38,7 +38,7 @@ bool asks_docker_gen(const model::Service& service, const yaml::YamlField& /*wri
 bool runs_caddy_docker_proxy(const model::Service& service) {
   const std::string image = catalogue::program_name(service);
   if (!systems::has_word(image, {"caddy"})) return false;
-  const systems::ProgramSettings settings = systems::settings_of(service);
+  const systems::ProgramSettings& settings = systems::settings_of(service);
   return (image == "caddy-docker-proxy" || settings.runs({"docker-proxy"})) && settings.value({"mode"}) != "server";
 }
 

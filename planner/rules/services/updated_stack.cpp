@@ -6,7 +6,6 @@
 #include <map>
 
 #include "planner/input/stackfile/update_policy.hpp"
-#include "planner/input/systems/service_roles.hpp"
 #include "planner/rules/quorum_members.hpp"
 
 namespace planner::rules {
@@ -67,8 +66,8 @@ text::Finding UpdatedStack::hint(const UpdatedService& about, text::SourceRange 
           .help = std::move(help)};
 }
 
-UpdatedStack updated_stack(const FileAndLayout& in, std::vector<model::DataQuorum> quorums) {
-  systems::Roles roles = systems::find_roles(named_services(in.stack), quorums);
+UpdatedStack updated_stack(const FileAndLayout& in, std::vector<model::DataQuorum> quorums, systems::Uses uses) {
+  systems::Roles roles = systems::find_roles(named_services(in.stack), quorums, uses);
   const std::span<const yaml::YamlField> written = stackfile::written_services(in.stack);
   UpdatedStack stack{.quorums = quorums_to_update(std::move(quorums))};
   for (std::size_t i = 0; i < in.stack.services.size(); ++i) {

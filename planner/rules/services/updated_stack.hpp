@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "planner/input/systems/service_roles.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules {
@@ -57,7 +58,8 @@ struct UpdatedStack {
 
 /// Describes `in.stack`, the parsed stack file that is being linted. `quorums` are the replicated systems found in the
 /// file, with those that a spec declares.
-UpdatedStack updated_stack(const FileAndLayout& in, std::vector<model::DataQuorum> quorums);
+UpdatedStack updated_stack(const FileAndLayout& in, std::vector<model::DataQuorum> quorums,
+                           systems::Uses uses = systems::Uses::inferred);
 
 /// Describes the stack in `facts`, which holds the nodes and services of a spec or running Swarm, and their analysis.
 UpdatedStack updated_stack(const Facts& facts);

@@ -33,7 +33,9 @@ void add_synchronous_mode(const ProgramSettings& in, MemberConfig& config) {
 
 /// Patroni keeps its settings in its store, where a command may change them. So only those that are written count. A
 /// script may set synchronous_commit for a session of its own, which changes nothing for the clients.
-void add_replication(ProgramSettings in, MemberConfig& config) {
+void add_replication(const ProgramSettings& written, MemberConfig& config) {
+  ProgramSettings in;
+  in.settings = written.settings;
   for (Setting& setting : settings_within(in.all({"spilo_configuration", "patroni_configuration"})))
     in.settings.push_back(std::move(setting));
   const Setting* mode = in.find({"synchronous_mode"});

@@ -51,7 +51,7 @@ model::Sealed sealed_of(const model::Service& service) {
   const std::string image = program_name(service);
   if (image != "vault" && image != "vault-enterprise" && image != "hashicorp-vault" && image != "openbao")
     return model::Sealed::no;
-  const ProgramSettings settings = settings_of(service);
+  const ProgramSettings& settings = settings_of(service);
   if (!settings.runs({"server"}) || settings.runs({"-dev"}) || settings.find({"seal_type"}) != nullptr ||
       has_word(settings.text, {"\"seal\"", "seal \"", "unseal", "autounseal"}))
     return model::Sealed::no;

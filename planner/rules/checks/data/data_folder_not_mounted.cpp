@@ -26,7 +26,7 @@ bool has_mounts_elsewhere(const FileAndLayout& in, const model::Service& service
 }
 
 bool is_arbiter(const model::Service& service) {
-  const std::optional<systems::Server> server = systems::server_of(service);
+  const std::optional<systems::Server>& server = systems::server_of(service);
   return server && !server->config.holds_data;
 }
 

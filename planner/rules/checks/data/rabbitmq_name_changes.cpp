@@ -21,7 +21,7 @@ bool changes_with_task(std::string_view name) { return systems::has_word(name, {
 
 /// Also returns true if the input cannot tell, because the name may be in a file, in a variable or in a script.
 bool has_fixed_name(const ServiceInFile& in) {
-  const systems::ProgramSettings settings = systems::settings_of(in.service);
+  const systems::ProgramSettings& settings = systems::settings_of(in.service);
   if (const systems::Setting* name = settings.find({"nodename", "node_name"}))
     if (name->value.empty() || systems::contains_any(name->value, {"@", "$"})) return !changes_with_task(name->value);
   if (in.written.value.get("env_file") != nullptr || systems::has_word(settings.files, {"rabbitmq-env"})) return true;
@@ -33,7 +33,7 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   const model::Service& service = in.service;
   const auto data = std::ranges::find_if(service.volumes, keeps_broker_data);
   if (data == service.volumes.end()) return {};
-  const std::optional<systems::Server> server = systems::server_of(service);
+  const std::optional<systems::Server>& server = systems::server_of(service);
   if (!server || server->system->name != "RabbitMQ" || has_fixed_name(in)) return {};
   const std::string hostname = service.is_global()   ? "\"{{.Node.Hostname}}\""
                                : service.count() > 1 ? "\"rabbitmq-{{.Task.Slot}}\""

@@ -11,7 +11,7 @@ namespace planner::rules::sentinel_behind_virtual_ip {
 namespace {
 
 bool is_sentinel(const model::Service& service) {
-  const std::optional<systems::Server> server = systems::server_of(service);
+  const std::optional<systems::Server>& server = systems::server_of(service);
   return server && server->system->name == "Redis Sentinel";
 }
 

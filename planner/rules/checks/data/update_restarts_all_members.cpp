@@ -139,7 +139,7 @@ std::vector<text::Finding> hints_on(const UpdatedStack& stack) {
 std::vector<text::Finding> check_file(const FileAndLayout& in) {
   std::vector<model::DataQuorum> quorums = quorums_of(in.stack, in.layout.quorums);
   if (quorums.empty()) return {};
-  return hints_on(updated_stack(in, std::move(quorums)));
+  return hints_on(updated_stack(in, std::move(quorums), systems::Uses::unneeded));
 }
 
 std::vector<text::Finding> check_layout(const Facts& facts) {

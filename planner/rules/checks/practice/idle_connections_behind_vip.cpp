@@ -53,7 +53,7 @@ bool is_short_enough(std::string_view key, std::string value) {
 
 /// Returns the service's command, variables and sysctls in lower case: "name=value name=value".
 std::string assignments_of(const model::Service& service, const yaml::YamlField& written) {
-  const systems::ProgramSettings settings = systems::settings_of(service);
+  const systems::ProgramSettings& settings = systems::settings_of(service);
   std::string all = settings.text;
   for (const systems::Setting& setting : settings.settings) all += fmt::format(" {}={}", setting.key, setting.value);
   if (const yaml::YamlValue* sysctls = written.value.get("sysctls")) {

@@ -34,7 +34,7 @@ std::vector<text::Finding> check_among(const FileAndLayout& in,
   }
   for (const model::Service& service : in.layout.services)
     if (!own.contains(service.name)) services.push_back({&service});
-  std::vector<text::Finding> findings = systems::find_roles(services, quorums).in_label;
+  std::vector<text::Finding> findings = systems::find_roles(services, quorums, systems::Uses::unneeded).in_label;
   std::erase_if(findings, [&](const text::Finding& finding) { return !own.contains(finding.place); });
   return findings;
 }

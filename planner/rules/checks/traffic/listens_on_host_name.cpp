@@ -28,7 +28,7 @@ bool has_host_name_as_address(const std::string& script, int port) {
 std::vector<text::Finding> check(const ServiceInFile& in) {
   const model::Service& service = in.service;
   if (service.ports.empty()) return {};
-  const systems::ProgramSettings settings = systems::settings_of(service);
+  const systems::ProgramSettings& settings = systems::settings_of(service);
   if (systems::contains_any(settings.text, {"0.0.0.0", "[::]"})) return {};
   std::string check;
   if (service.healthcheck)

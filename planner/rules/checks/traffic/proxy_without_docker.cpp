@@ -55,7 +55,7 @@ bool asks_docker(const model::Service& service) {
   if (!catalogue::is_proxy(service) && !traefik::is_traefik(service)) return false;
   const std::string program = catalogue::program_name(service), owner = catalogue::image_owner(service);
   if (program == "caddy-docker-proxy") {
-    const systems::ProgramSettings settings = systems::settings_of(service);
+    const systems::ProgramSettings& settings = systems::settings_of(service);
     return (service.command.empty() || systems::contains_any(settings.command, {"docker-proxy"})) &&
            !systems::contains_any(settings.value({"mode"}), {"server", "$"});
   }
@@ -71,7 +71,7 @@ bool is_of_other_provider(const traefik::Flag& flag) {
 std::vector<text::Finding> check(const ServiceInFile& in) {
   const model::Service& proxy = in.service;
   if (!asks_docker(proxy)) return {};
-  const systems::ProgramSettings settings = systems::settings_of(proxy);
+  const systems::ProgramSettings& settings = systems::settings_of(proxy);
   if (may_have_socket(proxy, settings) || has_address_of_docker(settings)) return {};
   const bool is_nginx = catalogue::program_name(proxy) == "nginx-proxy";
   const std::string lack = "reads its routes from Docker, but has neither Docker's socket nor an address of its API";
