@@ -213,6 +213,67 @@ def databases_with_clients(count: int, stacks: bool, memory: str, of_client: str
     return {"cluster.toml": layout.replace("16GiB", memory)} | files
 
 
+def usual_stack(services: int) -> str:
+    """Returns a stack file with all that services usually have."""
+    lines = ['version: "3.8"', "services:"]
+    for i in range(services):
+        lines += [f"  service-{i}:", f"    image: registry.example/shop/service-{i}:1.{i}", "    environment:",
+                  *(f'      SETTING_{j}: "value {i} {j}"' for j in range(10)), "    networks: [front, back]",
+                  f"    ports: [{{ target: 80, published: {20000 + i}, mode: host }}]",
+                  f'    volumes: ["data-{i}:/data"]',
+                  "    healthcheck: { test: [CMD, ls], interval: 10s, retries: 3 }", "    deploy:", "      replicas: 3",
+                  "      update_config: { parallelism: 1, order: start-first }",
+                  '      resources: { limits: { cpus: "0.5", memory: 256M }, reservations: { memory: 128M } }',
+                  "      placement:", f"        constraints: [node.role == worker, node.labels.data-{i} == here]",
+                  "        preferences: [{ spread: node.labels.zone }]",
+                  f"      labels: [traefik.enable=true, 'traefik.http.routers.s{i}.rule=Host(`s{i}.example.org`)']"]
+    lines += ["networks:", "  front: { driver: overlay, ipam: { config: [{ subnet: 10.50.0.0/16 }] } }",
+              "  back: { driver: overlay, ipam: { config: [{ subnet: 10.51.0.0/16 }] } }", "volumes:",
+              *(f"  data-{i}:" for i in range(services))]
+    return "\n".join(lines) + "\n"
+
+
+def sized_spec(workers: int, more: str) -> str:
+    """Returns a spec for compose.yml, with `workers` large workers and a load balancer in each of three zones."""
+    zones = "".join(f"{zone} = {{ managers = 1, loadbalancer = 1, workers = {workers} }}\n" for zone in "abc")
+    return ('[goals]\nsurvive = { zone = 1 }\napplication = { zone = 1 }\n[network]\nmask = 20\n'
+            f'[defaults.workers]\ncpus = 16\nmemory = "64GiB"\n[fra]\n{zones}'
+            f'[stack]\ncompose = "compose.yml"\nvariables = "deploy"\n{more}')
+
+
+def pinned_stores(count: int) -> Files:
+    """Returns a project with `count` stores, PostgreSQL and MariaDB in turn. Each is pinned and has two users."""
+    stores = [("postgres:17", DATA, "postgres://app@{}:5432/x", "POSTGRES_PASSWORD"),
+              ("mariadb:11", "/var/lib/mysql", "mysql://app@{}:3306/x", "MARIADB_ROOT_PASSWORD")]
+    workers, labels, pins = 2 + count // 10, "", ""
+    services = {"front": service("nginx:1.27", 3, ports=["80:80"])}
+    for i in range(count):
+        image, folder, url, password = stores[i % 2]
+        services[f"db{i}"] = {"image": image, "environment": {password: "${PW}"}, "volumes": [f"db{i}:{folder}"]}
+        for user in range(2):
+            services[f"app{i}-{user}"] = service(f"registry.example/app{user}:1", 2,
+                                                 environment={"URL": url.format(f"db{i}")})
+        labels += f'"db{i}=true" = ["fra-{"abc"[i % 3]}-worker-{i // 3 % workers + 1}"]\n'
+        pins += f'[services.db{i}]\nwhere = "node.labels.db{i} == true"\n'
+    return {"cluster.toml": sized_spec(workers, f'env_file = ".env"\n[cluster.labels]\n{labels}{pins}'),
+            "compose.yml": stack_file(services), ".env": "PW=made-up\n"}
+
+
+def team_services(count: int) -> Files:
+    """Returns a project in which a proxy routes to `count` services. Each calls up to two earlier ones."""
+    services = {"proxy": service("traefik:v3.6", 3, ports=["80:80"])}
+    for i in range(count):
+        variables = {f"COMMON_{k}": f"value-{k}" for k in range(10)}
+        variables |= {f"UP{k}_URL": f"http://svc{i - k}:8080/api" for k in (1, 7) if i >= k}
+        labels = {f"traefik.http.routers.svc{i}.rule": f"Host(`svc{i}.shop.example`)",
+                  f"traefik.http.services.svc{i}.loadbalancer.server.port": "8080"}
+        services[f"svc{i}"] = service(
+            f"registry.example/svc{i}:1", 1 + i % 3, environment=variables,
+            healthcheck={"test": ["CMD", "wget", "-q", "http://localhost:8080/up"], "interval": "10s"},
+            deploy={"resources": {"reservations": {"memory": "128M"}}, "labels": labels})
+    return {"cluster.toml": sized_spec(2 + count // 40, ""), "compose.yml": stack_file(services)}
+
+
 RATES = '\n[availability]\nnode = { mtbf = "1y", mttr = "2h" }\nzone = { mtbf = "2y", mttr = "4h" }\n'
 BY_HOST = "node.hostname == w{}"
 SHAPES: dict[str, Callable[[int], Files]] = {
