@@ -80,6 +80,7 @@ nav:
       - Changelog: CHANGELOG.md
   - Contributors:
       - Architecture: ARCHITECTURE.md
+      - Internals: docs/internals.md
       - Contributing: CONTRIBUTING.md
       - Testing: docs/testing.md
       - Evidence: docs/evidence.md

@@ -8,14 +8,14 @@
 #include <system_error>
 #include <type_traits>
 
-#include "cli/arguments.hpp"
-#include "cli/commands.hpp"
+#include "cli/arguments/arguments.hpp"
+#include "cli/arguments/help.hpp"
+#include "cli/commands/commands.hpp"
+#include "cli/commands/default_input.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/console/error.hpp"
-#include "cli/default_input.hpp"
-#include "cli/help.hpp"
-#include "cli/input_files.hpp"
-#include "cli/input_text.hpp"
+#include "cli/files/input_files.hpp"
+#include "cli/files/input_text.hpp"
 #include "cli/platform/platform.hpp"
 #include "cli/process/memory_limit.hpp"
 #include "planner/base/text/visible_text.hpp"

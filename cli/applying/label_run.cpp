@@ -5,8 +5,8 @@
 
 #include "cli/console/colours.hpp"
 #include "planner/base/text/visible_text.hpp"
-#include "planner/commands/apply/label_plan.hpp"
-#include "planner/commands/deploy/change_list.hpp"
+#include "planner/operations/apply/label_plan.hpp"
+#include "planner/operations/deploy/change_list.hpp"
 
 namespace cli {
 inline namespace applying {

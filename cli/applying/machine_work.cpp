@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "cli/applying/machine_state.hpp"
-#include "planner/analysis/migration/upgrade.hpp"
+#include "planner/operations/ordering/upgrade.hpp"
 
 namespace cli {
 inline namespace applying {

@@ -9,7 +9,7 @@
 #include "cli/applying/task_moves.hpp"
 #include "cli/console/colours.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/commands/pipeline/swarm_steps.hpp"
+#include "planner/operations/steps/swarm_steps.hpp"
 
 namespace cli {
 inline namespace applying {

@@ -13,9 +13,9 @@
 #include "cli/applying/task_moves.hpp"
 #include "cli/console/colours.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/commands/pipeline/swarm_steps.hpp"
 #include "planner/input/live/manager_trouble.hpp"
-#include "planner/output/changes/migration_formats.hpp"
+#include "planner/operations/changes/migration_formats.hpp"
+#include "planner/operations/steps/swarm_steps.hpp"
 
 namespace cli {
 inline namespace applying {

@@ -8,8 +8,8 @@
 
 #include "cli/console/colours.hpp"
 #include "cli/docker/engine.hpp"
-#include "planner/commands/deploy/change_list.hpp"
-#include "planner/commands/deploy/refusals.hpp"
+#include "planner/operations/deploy/change_list.hpp"
+#include "planner/operations/deploy/refusals.hpp"
 
 namespace cli {
 inline namespace applying {

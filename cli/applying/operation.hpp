@@ -13,8 +13,8 @@
 #include "cli/applying/swarm_link.hpp"
 #include "cli/console/error.hpp"
 #include "cli/console/streams.hpp"
-#include "planner/commands/apply/action_outlook.hpp"
-#include "planner/commands/apply/settled.hpp"
+#include "planner/operations/apply/action_outlook.hpp"
+#include "planner/operations/apply/settled.hpp"
 
 namespace cli {
 inline namespace applying {

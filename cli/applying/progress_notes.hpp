@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "planner/commands/apply/progress_file.hpp"
+#include "planner/operations/apply/progress_file.hpp"
 
 namespace cli {
 inline namespace applying {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "cli/applying/surroundings.hpp"
-#include "planner/commands/apply/evaluation.hpp"
+#include "planner/operations/apply/evaluation.hpp"
 
 namespace cli {
 inline namespace applying {

@@ -7,7 +7,7 @@
 #include <optional>
 #include <utility>
 
-#include "planner/commands/apply/forced_updates.hpp"
+#include "planner/operations/apply/forced_updates.hpp"
 
 namespace cli {
 inline namespace applying {

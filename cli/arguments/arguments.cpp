@@ -1,4 +1,4 @@
-#include "cli/arguments.hpp"
+#include "cli/arguments/arguments.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -8,10 +8,10 @@
 #include <cstdlib>
 #include <memory>
 
-#include "cli/command_table.hpp"
-#include "cli/help.hpp"
-#include "cli/implied_inputs.hpp"
-#include "cli/mistaken_arguments.hpp"
+#include "cli/arguments/command_table.hpp"
+#include "cli/arguments/help.hpp"
+#include "cli/arguments/implied_inputs.hpp"
+#include "cli/arguments/mistaken_arguments.hpp"
 #include "planner/base/text/nearest.hpp"
 
 namespace cli {

@@ -1,4 +1,4 @@
-#include "cli/command_table.hpp"
+#include "cli/arguments/command_table.hpp"
 
 #include <array>
 #include <utility>

@@ -1,5 +1,5 @@
 #pragma once
-// The commands and their options, as data. cli/arguments.cpp gives them to the library that reads the command line.
+// The commands and their options, as data. cli/arguments/arguments.cpp gives them to the library that reads the command line.
 #include <optional>
 #include <span>
 #include <string>
@@ -7,7 +7,7 @@
 #include <variant>
 #include <vector>
 
-#include "cli/arguments.hpp"
+#include "cli/arguments/arguments.hpp"
 
 namespace cli {
 

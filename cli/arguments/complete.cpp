@@ -1,4 +1,4 @@
-#include "cli/complete.hpp"
+#include "cli/arguments/complete.hpp"
 
 #include <algorithm>
 #include <string_view>

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/help.hpp"
+#include "cli/arguments/help.hpp"
 
 namespace cli {
 

@@ -1,5 +1,5 @@
 // Writes the help of the program and of each command.
-#include "cli/help.hpp"
+#include "cli/arguments/help.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/command_table.hpp"
+#include "cli/arguments/command_table.hpp"
 
 namespace cli {
 

@@ -1,4 +1,4 @@
-#include "cli/implied_inputs.hpp"
+#include "cli/arguments/implied_inputs.hpp"
 
 #include <algorithm>
 #include <array>

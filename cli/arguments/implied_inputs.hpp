@@ -3,7 +3,7 @@
 #include <functional>
 #include <string>
 
-#include "cli/arguments.hpp"
+#include "cli/arguments/arguments.hpp"
 
 namespace cli {
 

@@ -1,4 +1,4 @@
-#include "cli/manual_page.hpp"
+#include "cli/arguments/manual_page.hpp"
 
 #include <fmt/format.h>
 

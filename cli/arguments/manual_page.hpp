@@ -2,7 +2,7 @@
 // The manual page, from the table of commands.
 #include <string>
 
-#include "cli/help.hpp"
+#include "cli/arguments/help.hpp"
 
 namespace cli {
 

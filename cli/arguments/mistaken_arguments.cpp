@@ -1,11 +1,11 @@
-#include "cli/mistaken_arguments.hpp"
+#include "cli/arguments/mistaken_arguments.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 
-#include "cli/command_table.hpp"
+#include "cli/arguments/command_table.hpp"
 #include "planner/base/text/nearest.hpp"
 
 namespace cli {

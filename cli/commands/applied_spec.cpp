@@ -1,10 +1,10 @@
-#include "cli/applied_spec.hpp"
+#include "cli/commands/applied_spec.hpp"
 
 #include <utility>
 
-#include "cli/commands.hpp"
-#include "cli/input_files.hpp"
-#include "cli/input_text.hpp"
+#include "cli/commands/commands.hpp"
+#include "cli/files/input_files.hpp"
+#include "cli/files/input_text.hpp"
 
 namespace cli {
 

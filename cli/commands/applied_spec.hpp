@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
-#include "cli/arguments.hpp"
+#include "cli/arguments/arguments.hpp"
 #include "cli/console/streams.hpp"
 #include "planner/base/text/sources.hpp"
-#include "planner/commands/apply/evaluation.hpp"
-#include "planner/commands/pipeline/swarm_steps.hpp"
+#include "planner/operations/apply/evaluation.hpp"
+#include "planner/operations/steps/swarm_steps.hpp"
 
 namespace cli {
 

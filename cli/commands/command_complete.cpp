@@ -1,9 +1,9 @@
 // Answers the scripts of `completion`: a line for each word that may follow, with its description after a tab. The line
 // ":files" asks the shell for names of files.
-#include "cli/commands.hpp"
-#include "cli/complete.hpp"
+#include "cli/arguments/complete.hpp"
+#include "cli/commands/commands.hpp"
 #include "cli/console/error.hpp"
-#include "cli/input_text.hpp"
+#include "cli/files/input_text.hpp"
 #include "planner/base/text/sources.hpp"
 
 namespace cli {

@@ -1,6 +1,6 @@
 // Completion scripts for bash, zsh and fish. They pass on what is typed and ask the program what may follow
 // (command_complete.cpp), so they fit every version of it.
-#include "cli/commands.hpp"
+#include "cli/commands/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "embedded/swarmplan.bash.hpp"
 #include "embedded/swarmplan.fish.hpp"

@@ -5,13 +5,13 @@
 #include <cstdlib>
 #include <filesystem>
 
-#include "cli/commands.hpp"
+#include "cli/commands/commands.hpp"
+#include "cli/commands/deploy_input.hpp"
 #include "cli/console/colours.hpp"
-#include "cli/deploy_input.hpp"
 #include "cli/deploying/rollout.hpp"
 #include "cli/process/interruption.hpp"
-#include "planner/commands/deploy/change_list.hpp"
-#include "planner/commands/deploy/needed_paths.hpp"
+#include "planner/operations/deploy/change_list.hpp"
+#include "planner/operations/deploy/needed_paths.hpp"
 
 namespace cli {
 namespace {

@@ -1,12 +1,13 @@
 // diagram: prints a picture of the layout, also after a failure.
 #include <filesystem>
 
-#include "cli/commands.hpp"
+#include "cli/commands/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/console/error.hpp"
 #include "cli/console/question_errors.hpp"
-#include "cli/judged_input.hpp"
-#include "cli/write_files.hpp"
+#include "cli/files/input_text.hpp"
+#include "cli/files/judged_input.hpp"
+#include "cli/files/write_files.hpp"
 #include "planner/commands/pipeline/draw_diagram.hpp"
 
 namespace cli {

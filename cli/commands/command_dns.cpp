@@ -1,13 +1,13 @@
 // dns resolve: prints which load balancers a client gets.
 #include <functional>
 
-#include "cli/commands.hpp"
+#include "cli/commands/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/console/question_errors.hpp"
-#include "cli/geoip_database.hpp"
-#include "cli/input.hpp"
-#include "cli/input_files.hpp"
-#include "cli/input_text.hpp"
+#include "cli/files/geoip_database.hpp"
+#include "cli/files/input.hpp"
+#include "cli/files/input_files.hpp"
+#include "cli/files/input_text.hpp"
 #include "planner/commands/pipeline/resolve_name.hpp"
 
 namespace cli {

@@ -1,9 +1,9 @@
 // drift: prints how a running Swarm differs from its spec, and what mends it.
-#include "cli/ask_swarm.hpp"
-#include "cli/commands.hpp"
+#include "cli/commands/commands.hpp"
 #include "cli/console/colours.hpp"
-#include "cli/input_files.hpp"
-#include "cli/input_text.hpp"
+#include "cli/files/input_files.hpp"
+#include "cli/files/input_text.hpp"
+#include "cli/files/layout_text.hpp"
 #include "planner/commands/pipeline/compare_swarm.hpp"
 
 namespace cli {

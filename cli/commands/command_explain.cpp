@@ -1,5 +1,5 @@
 // explain: a rule by name, or the list of rules.
-#include "cli/commands.hpp"
+#include "cli/commands/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "planner/commands/lint/explain.hpp"
 

@@ -1,9 +1,9 @@
 // fmt: prints, checks or rewrites a spec in canonical TOML.
-#include "cli/changed_files.hpp"
-#include "cli/commands.hpp"
+#include "cli/commands/commands.hpp"
 #include "cli/console/colours.hpp"
-#include "cli/input_text.hpp"
-#include "cli/write_files.hpp"
+#include "cli/files/changed_files.hpp"
+#include "cli/files/input_text.hpp"
+#include "cli/files/write_files.hpp"
 #include "planner/commands/pipeline/spec_language.hpp"
 
 namespace cli {

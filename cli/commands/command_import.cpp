@@ -1,8 +1,8 @@
 // import: prints a running Swarm as a spec.
-#include "cli/ask_swarm.hpp"
-#include "cli/commands.hpp"
+#include "cli/commands/commands.hpp"
 #include "cli/console/colours.hpp"
-#include "cli/input_files.hpp"
+#include "cli/files/input_files.hpp"
+#include "cli/files/layout_text.hpp"
 #include "planner/commands/pipeline/import_swarm.hpp"
 
 namespace cli {

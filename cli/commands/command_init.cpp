@@ -7,16 +7,16 @@
 #include <iterator>
 #include <span>
 
-#include "cli/ask_swarm.hpp"
-#include "cli/changed_files.hpp"
-#include "cli/commands.hpp"
+#include "cli/commands/commands.hpp"
+#include "cli/commands/default_input.hpp"
+#include "cli/commands/stacks_in_folder.hpp"
 #include "cli/console/colours.hpp"
-#include "cli/default_input.hpp"
-#include "cli/disk.hpp"
-#include "cli/input_files.hpp"
-#include "cli/input_text.hpp"
-#include "cli/stacks_in_folder.hpp"
-#include "cli/write_files.hpp"
+#include "cli/files/changed_files.hpp"
+#include "cli/files/disk.hpp"
+#include "cli/files/input_files.hpp"
+#include "cli/files/input_text.hpp"
+#include "cli/files/layout_text.hpp"
+#include "cli/files/write_files.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/yaml_tree.hpp"
@@ -24,7 +24,7 @@
 #include "planner/commands/init/running_names.hpp"
 #include "planner/commands/pipeline/spec_language.hpp"
 #include "planner/commands/pipeline/start_project.hpp"
-#include "planner/output/file_edits/draft_steps.hpp"
+#include "planner/edits/file_edits/draft_steps.hpp"
 
 namespace cli {
 namespace {

@@ -3,14 +3,14 @@
 #include <filesystem>
 #include <system_error>
 
-#include "cli/commands.hpp"
+#include "cli/commands/commands.hpp"
+#include "cli/commands/fail_on.hpp"
+#include "cli/commands/stacks_in_folder.hpp"
 #include "cli/console/colours.hpp"
-#include "cli/fail_on.hpp"
-#include "cli/input_files.hpp"
-#include "cli/input_text.hpp"
-#include "cli/judged_input.hpp"
-#include "cli/output_files.hpp"
-#include "cli/stacks_in_folder.hpp"
+#include "cli/files/input_files.hpp"
+#include "cli/files/input_text.hpp"
+#include "cli/files/judged_input.hpp"
+#include "cli/files/output_files.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"

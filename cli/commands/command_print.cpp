@@ -1,14 +1,14 @@
 // stack, labels, bootstrap, machines: print one artifact, or set the labels.
 #include <filesystem>
 
-#include "cli/applied_spec.hpp"
 #include "cli/applying/label_run.hpp"
-#include "cli/ask_swarm.hpp"
-#include "cli/commands.hpp"
+#include "cli/commands/applied_spec.hpp"
+#include "cli/commands/commands.hpp"
+#include "cli/commands/print_values.hpp"
 #include "cli/console/colours.hpp"
-#include "cli/input_files.hpp"
-#include "cli/input_text.hpp"
-#include "cli/print_values.hpp"
+#include "cli/docker/ask_swarm.hpp"
+#include "cli/files/input_files.hpp"
+#include "cli/files/input_text.hpp"
 #include "cli/process/interruption.hpp"
 #include "planner/commands/pipeline/import_swarm.hpp"
 #include "planner/commands/pipeline/plan.hpp"

@@ -1,10 +1,10 @@
 // rehearse: boots the layout as real engines on this machine, causes failures, and compares with the prediction.
 #include <filesystem>
 
-#include "cli/commands.hpp"
+#include "cli/commands/commands.hpp"
 #include "cli/console/error.hpp"
 #include "cli/console/question_errors.hpp"
-#include "cli/judged_input.hpp"
+#include "cli/files/judged_input.hpp"
 #include "cli/rehearse/estimate.hpp"
 #include "cli/rehearse/rehearse.hpp"
 #include "planner/commands/pipeline/rehearse.hpp"

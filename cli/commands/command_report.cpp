@@ -1,16 +1,17 @@
 // report: prints what the layout survives, or what changed since an earlier report, or makes the edits of its advice.
 #include <filesystem>
 
-#include "cli/commands.hpp"
+#include "cli/commands/commands.hpp"
+#include "cli/commands/fail_on.hpp"
+#include "cli/commands/lint_steps.hpp"
+#include "cli/commands/report_fixes.hpp"
+#include "cli/commands/stacks_in_folder.hpp"
 #include "cli/console/colours.hpp"
-#include "cli/fail_on.hpp"
-#include "cli/input_text.hpp"
-#include "cli/judged_input.hpp"
-#include "cli/lint_steps.hpp"
-#include "cli/report_fixes.hpp"
-#include "cli/stacks_in_folder.hpp"
+#include "cli/docker/ask_swarm.hpp"
+#include "cli/files/input_text.hpp"
+#include "cli/files/judged_input.hpp"
+#include "planner/commands/comparison/report_changes.hpp"
 #include "planner/commands/pipeline/plan.hpp"
-#include "planner/output/comparison/report_changes.hpp"
 #include "planner/output/report/story/story.hpp"
 
 namespace cli {

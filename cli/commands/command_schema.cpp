@@ -1,7 +1,7 @@
 // schema: prints a JSON Schema or a reference page.
-#include "cli/commands.hpp"
+#include "cli/arguments/manual_page.hpp"
+#include "cli/commands/commands.hpp"
 #include "cli/console/colours.hpp"
-#include "cli/manual_page.hpp"
 #include "planner/commands/pipeline/spec_language.hpp"
 
 namespace cli {

@@ -1,8 +1,8 @@
 // simulate: prints what is left of the quorum, nodes and goals after a failure.
-#include "cli/commands.hpp"
+#include "cli/commands/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/console/question_errors.hpp"
-#include "cli/judged_input.hpp"
+#include "cli/files/judged_input.hpp"
 #include "planner/commands/pipeline/simulate.hpp"
 
 #include <filesystem>

@@ -1,7 +1,7 @@
 // snapshot: prints what runs in a Swarm as one file.
-#include "cli/ask_swarm.hpp"
-#include "cli/commands.hpp"
+#include "cli/commands/commands.hpp"
 #include "cli/console/colours.hpp"
+#include "cli/docker/ask_swarm.hpp"
 #include "planner/base/text/wording.hpp"
 
 namespace cli {

@@ -1,19 +1,19 @@
 // This file implements the commands `migrate` and `maintain`, which print steps that change a running Swarm, or take
 // them.
-#include "cli/applied_spec.hpp"
 #include "cli/applying/maintenance_run.hpp"
 #include "cli/applying/migration_run.hpp"
-#include "cli/ask_swarm.hpp"
-#include "cli/commands.hpp"
+#include "cli/commands/applied_spec.hpp"
+#include "cli/commands/commands.hpp"
+#include "cli/commands/default_input.hpp"
 #include "cli/console/colours.hpp"
-#include "cli/default_input.hpp"
-#include "cli/input_files.hpp"
-#include "cli/input_text.hpp"
-#include "cli/judged_input.hpp"
+#include "cli/files/input_files.hpp"
+#include "cli/files/input_text.hpp"
+#include "cli/files/judged_input.hpp"
+#include "cli/files/layout_text.hpp"
 #include "cli/process/interruption.hpp"
 #include "planner/base/docker/release.hpp"
 #include "planner/base/text/shell_word.hpp"
-#include "planner/commands/pipeline/swarm_steps.hpp"
+#include "planner/operations/steps/swarm_steps.hpp"
 
 namespace cli {
 namespace {

@@ -1,11 +1,11 @@
 // This file implements the command `suggest`, which prints the best layout of the managers and of each data quorum, or
 // writes that layout into the spec.
-#include "cli/changed_files.hpp"
-#include "cli/commands.hpp"
+#include "cli/commands/commands.hpp"
 #include "cli/console/colours.hpp"
-#include "cli/input_text.hpp"
-#include "cli/judged_input.hpp"
-#include "cli/write_files.hpp"
+#include "cli/files/changed_files.hpp"
+#include "cli/files/input_text.hpp"
+#include "cli/files/judged_input.hpp"
+#include "cli/files/write_files.hpp"
 #include "planner/commands/pipeline/suggest.hpp"
 
 namespace cli {

@@ -3,7 +3,7 @@
 #include <span>
 #include <string>
 
-#include "cli/arguments.hpp"
+#include "cli/arguments/arguments.hpp"
 #include "cli/console/error.hpp"
 #include "cli/console/streams.hpp"
 #include "planner/base/text/finding.hpp"
@@ -49,8 +49,5 @@ ExitCode report_stops(std::span<const planner::text::Finding> stops, const plann
 
 /// Returns 1 if a finding reaches the limit, else 0.
 ExitCode exit_code_of(std::span<const planner::text::Finding> findings, FailOn fail_on);
-
-/// The name of a file in messages: "<stdin>" for "-".
-std::string shown_name(const std::string& spec);
 
 }  // namespace cli

@@ -1,14 +1,14 @@
-#include "cli/default_input.hpp"
+#include "cli/commands/default_input.hpp"
 
 #include <algorithm>
 #include <system_error>
 #include <variant>
 
+#include "cli/commands/stacks_in_folder.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/console/error.hpp"
-#include "cli/input.hpp"
-#include "cli/input_text.hpp"
-#include "cli/stacks_in_folder.hpp"
+#include "cli/files/input.hpp"
+#include "cli/files/input_text.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/sources.hpp"
 #include "planner/base/text/wording.hpp"

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/arguments.hpp"
+#include "cli/arguments/arguments.hpp"
 #include "cli/console/streams.hpp"
 
 namespace cli {

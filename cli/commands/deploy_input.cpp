@@ -1,4 +1,4 @@
-#include "cli/deploy_input.hpp"
+#include "cli/commands/deploy_input.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -7,17 +7,17 @@
 #include <array>
 #include <map>
 
+#include "cli/commands/spec_with_values.hpp"
 #include "cli/console/colours.hpp"
-#include "cli/input_files.hpp"
-#include "cli/spec_with_values.hpp"
+#include "cli/files/input_files.hpp"
 #include "planner/base/docker/address.hpp"
 #include "planner/base/docker/names.hpp"
 #include "planner/base/model/node_labels.hpp"
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/commands/deploy/change_list.hpp"
 #include "planner/input/stackfile/secret_variables.hpp"
+#include "planner/operations/deploy/change_list.hpp"
 
 namespace cli {
 namespace {

@@ -3,11 +3,11 @@
 
 #include <vector>
 
-#include "cli/arguments.hpp"
+#include "cli/arguments/arguments.hpp"
 #include "cli/console/streams.hpp"
 #include "cli/docker/engine.hpp"
 #include "cli/docker/recorder.hpp"
-#include "planner/commands/deploy/request.hpp"
+#include "planner/operations/deploy/request.hpp"
 
 namespace cli {
 

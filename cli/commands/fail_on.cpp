@@ -1,6 +1,6 @@
-#include "cli/fail_on.hpp"
+#include "cli/commands/fail_on.hpp"
 
-#include "cli/lint_steps.hpp"
+#include "cli/commands/lint_steps.hpp"
 
 namespace cli {
 

@@ -9,11 +9,11 @@
 #include <set>
 #include <sstream>
 
+#include "cli/commands/default_input.hpp"
+#include "cli/commands/lint_steps.hpp"
 #include "cli/console/error.hpp"
-#include "cli/default_input.hpp"
-#include "cli/input.hpp"
-#include "cli/lint_steps.hpp"
-#include "cli/output_files.hpp"
+#include "cli/files/input.hpp"
+#include "cli/files/output_files.hpp"
 #include "planner/base/catalogue/stray_files.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/gitignore.hpp"

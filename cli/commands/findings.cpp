@@ -5,7 +5,7 @@
 #include <set>
 #include <vector>
 
-#include "cli/commands.hpp"
+#include "cli/commands/commands.hpp"
 #include "planner/input/intake/pasted_causes.hpp"
 #include "planner/input/live/dump_files.hpp"
 
@@ -50,7 +50,5 @@ ExitCode exit_code_of(std::span<const planner::text::Finding> findings, FailOn f
   const auto fails = [&](const planner::text::Finding& each) { return each.severity >= limit && !each.guessed; };
   return exit_code_of_check(std::ranges::none_of(findings, fails));
 }
-
-std::string shown_name(const std::string& spec) { return spec == "-" ? "<stdin>" : spec; }
 
 }  // namespace cli

@@ -7,12 +7,12 @@
 #include <system_error>
 #include <utility>
 
-#include "cli/commands.hpp"
+#include "cli/commands/commands.hpp"
+#include "cli/commands/lint_steps.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/console/error.hpp"
-#include "cli/input_text.hpp"
-#include "cli/lint_steps.hpp"
-#include "cli/write_files.hpp"
+#include "cli/files/input_text.hpp"
+#include "cli/files/write_files.hpp"
 #include "planner/base/text/wording.hpp"
 
 namespace cli {

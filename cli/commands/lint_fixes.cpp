@@ -5,9 +5,9 @@
 #include <filesystem>
 #include <map>
 
-#include "cli/changed_files.hpp"
+#include "cli/commands/lint_steps.hpp"
 #include "cli/console/colours.hpp"
-#include "cli/lint_steps.hpp"
+#include "cli/files/changed_files.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/intake/file_kind.hpp"

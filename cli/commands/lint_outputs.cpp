@@ -8,11 +8,11 @@
 #include <system_error>
 #include <utility>
 
+#include "cli/commands/lint_steps.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/console/error.hpp"
-#include "cli/input_files.hpp"
-#include "cli/lint_steps.hpp"
-#include "cli/write_files.hpp"
+#include "cli/files/input_files.hpp"
+#include "cli/files/write_files.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/lint/findings.hpp"
 

@@ -3,7 +3,7 @@
 #include <map>
 #include <system_error>
 
-#include "cli/lint_steps.hpp"
+#include "cli/commands/lint_steps.hpp"
 
 namespace cli {
 

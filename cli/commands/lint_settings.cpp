@@ -8,11 +8,11 @@
 #include <sstream>
 #include <system_error>
 
+#include "cli/commands/lint_steps.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/console/error.hpp"
-#include "cli/input_text.hpp"
-#include "cli/input_files.hpp"
-#include "cli/lint_steps.hpp"
+#include "cli/files/input_files.hpp"
+#include "cli/files/input_text.hpp"
 #include "planner/commands/lint/found_files.hpp"
 #include "planner/input/intake/file_kind.hpp"
 

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/arguments.hpp"
+#include "cli/arguments/arguments.hpp"
 #include "cli/console/error.hpp"
 #include "cli/console/streams.hpp"
 #include "planner/base/text/finding.hpp"

@@ -1,4 +1,4 @@
-#include "cli/other_environments.hpp"
+#include "cli/commands/other_environments.hpp"
 
 #include <fmt/format.h>
 

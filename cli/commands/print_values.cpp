@@ -1,4 +1,4 @@
-#include "cli/print_values.hpp"
+#include "cli/commands/print_values.hpp"
 
 #include <fmt/format.h>
 
@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "cli/commands.hpp"
+#include "cli/commands/commands.hpp"
 #include "cli/console/colours.hpp"
-#include "cli/input_files.hpp"
-#include "cli/input_text.hpp"
+#include "cli/files/input_files.hpp"
+#include "cli/files/input_text.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/pipeline/filled_stacks.hpp"
 #include "planner/commands/pipeline/plan.hpp"

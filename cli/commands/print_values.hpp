@@ -1,6 +1,6 @@
 #pragma once
 // stack --values: prints a stack, or a file of the service hosts, with the values of its variables.
-#include "cli/arguments.hpp"
+#include "cli/arguments/arguments.hpp"
 #include "cli/console/error.hpp"
 #include "cli/console/streams.hpp"
 

@@ -1,20 +1,20 @@
-#include "cli/report_fixes.hpp"
+#include "cli/commands/report_fixes.hpp"
 
 #include <fmt/format.h>
 
 #include <filesystem>
 #include <map>
 
-#include "cli/changed_files.hpp"
-#include "cli/commands.hpp"
+#include "cli/commands/commands.hpp"
+#include "cli/commands/default_input.hpp"
+#include "cli/commands/fail_on.hpp"
+#include "cli/commands/lint_steps.hpp"
+#include "cli/commands/other_environments.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/console/patience.hpp"
-#include "cli/default_input.hpp"
-#include "cli/fail_on.hpp"
-#include "cli/input_text.hpp"
-#include "cli/lint_steps.hpp"
-#include "cli/other_environments.hpp"
-#include "cli/write_files.hpp"
+#include "cli/files/changed_files.hpp"
+#include "cli/files/input_text.hpp"
+#include "cli/files/write_files.hpp"
 #include "planner/commands/report_fix/fix_project.hpp"
 #include "planner/output/report/fixed_story.hpp"
 

@@ -3,9 +3,9 @@
 // `report --diff`, which prints those edits as a patch. A fix may replace a service with a recipe, which is a tested,
 // replicated setup in a stack file of its own. `input` holds the texts of the files to fix. `arguments` is the parsed
 // command line, and `streams` has the command's standard input, output and error.
-#include "cli/arguments.hpp"
+#include "cli/arguments/arguments.hpp"
 #include "cli/console/error.hpp"
-#include "cli/judged_input.hpp"
+#include "cli/files/judged_input.hpp"
 
 namespace cli {
 

@@ -1,4 +1,4 @@
-#include "cli/spec_with_values.hpp"
+#include "cli/commands/spec_with_values.hpp"
 
 #include <fmt/format.h>
 
@@ -6,9 +6,9 @@
 #include <filesystem>
 #include <utility>
 
-#include "cli/commands.hpp"
-#include "cli/input_files.hpp"
-#include "cli/input_text.hpp"
+#include "cli/commands/commands.hpp"
+#include "cli/files/input_files.hpp"
+#include "cli/files/input_text.hpp"
 
 namespace cli {
 

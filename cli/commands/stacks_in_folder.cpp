@@ -1,13 +1,14 @@
-#include "cli/stacks_in_folder.hpp"
+#include "cli/commands/stacks_in_folder.hpp"
 
 #include <algorithm>
 #include <set>
 
+#include "cli/commands/default_input.hpp"
+#include "cli/commands/lint_steps.hpp"
 #include "cli/console/colours.hpp"
-#include "cli/default_input.hpp"
-#include "cli/input.hpp"
-#include "cli/input_files.hpp"
-#include "cli/lint_steps.hpp"
+#include "cli/files/input.hpp"
+#include "cli/files/input_files.hpp"
+#include "cli/files/layout_text.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/shell_word.hpp"

@@ -2,8 +2,8 @@
 // Finds the stacks of a repository for `init`, `report` and `lint`, and tells the user what was found.
 #include <filesystem>
 
-#include "cli/commands.hpp"
-#include "cli/lint_steps.hpp"
+#include "cli/commands/commands.hpp"
+#include "cli/commands/lint_steps.hpp"
 #include "planner/commands/lint/find_stacks.hpp"
 
 namespace cli {

@@ -1,4 +1,4 @@
-#include "cli/today.hpp"
+#include "cli/commands/today.hpp"
 
 #include <fmt/format.h>
 

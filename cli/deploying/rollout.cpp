@@ -11,7 +11,7 @@
 #include "cli/console/patience.hpp"
 #include "cli/process/process.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/commands/deploy/service_data.hpp"
+#include "planner/operations/deploy/service_data.hpp"
 
 namespace cli {
 inline namespace deploying {

@@ -8,8 +8,8 @@
 #include "cli/console/streams.hpp"
 #include "cli/deploying/sender.hpp"
 #include "cli/deploying/swarm_reader.hpp"
-#include "planner/commands/deploy/refusals.hpp"
-#include "planner/commands/deploy/watch.hpp"
+#include "planner/operations/deploy/refusals.hpp"
+#include "planner/operations/deploy/watch.hpp"
 
 namespace cli {
 inline namespace deploying {

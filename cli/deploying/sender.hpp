@@ -5,7 +5,7 @@
 #include <string>
 
 #include "cli/docker/engine.hpp"
-#include "planner/commands/deploy/sending.hpp"
+#include "planner/operations/deploy/sending.hpp"
 
 namespace cli {
 inline namespace deploying {

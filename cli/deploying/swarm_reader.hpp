@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "cli/docker/engine.hpp"
-#include "planner/commands/deploy/images.hpp"
+#include "planner/operations/deploy/images.hpp"
 
 namespace cli {
 inline namespace deploying {

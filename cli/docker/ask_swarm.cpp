@@ -1,6 +1,6 @@
 // Sends only GET requests, and gets each object as `docker inspect` does. Leaves out objects that are removed
 // meanwhile.
-#include "cli/ask_swarm.hpp"
+#include "cli/docker/ask_swarm.hpp"
 
 #include <fmt/format.h>
 
@@ -12,8 +12,6 @@
 #include <utility>
 #include <vector>
 
-#include "cli/commands.hpp"
-#include "cli/input_text.hpp"
 #include "planner/input/intake/large_dump.hpp"
 #include "planner/input/live/trouble.hpp"
 #include "planner/output/languages/json_text.hpp"
@@ -181,13 +179,6 @@ planner::report::Snapshot ask_swarm(const std::string& context, bool environment
   planner::report::Snapshot snapshot = planner::report::make_snapshot(answers, environment, options, in_memory);
   if (snapshot.text.empty()) refuse_other_than_json();
   return snapshot;
-}
-
-LayoutText read_layout(const std::string& spec, const LiveArguments& swarm, Streams& streams) {
-  if (swarm.asked() && !spec.empty())
-    throw Error(ExitCode::bad_input, fmt::format("give either {} or --context, not both", spec));
-  if (swarm.asked()) return {"swarm", ask_swarm(swarm.context, false, false, true).text.text()};
-  return {shown_name(spec), read_with_parts(spec, swarm.parts, streams)};
 }
 
 }  // namespace cli

@@ -1,13 +1,13 @@
-#include "cli/changed_files.hpp"
+#include "cli/files/changed_files.hpp"
 
 #include <fmt/format.h>
 
 #include <map>
 
 #include "cli/console/error.hpp"
-#include "cli/disk.hpp"
-#include "cli/input_text.hpp"
-#include "cli/write_files.hpp"
+#include "cli/files/disk.hpp"
+#include "cli/files/input_text.hpp"
+#include "cli/files/write_files.hpp"
 
 namespace cli {
 namespace {

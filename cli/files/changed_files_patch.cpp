@@ -4,9 +4,9 @@
 
 #include <filesystem>
 
-#include "cli/changed_files.hpp"
 #include "cli/console/colours.hpp"
-#include "cli/disk.hpp"
+#include "cli/files/changed_files.hpp"
+#include "cli/files/disk.hpp"
 #include "planner/base/text/line_changes.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/visible_text.hpp"

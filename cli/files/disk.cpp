@@ -1,4 +1,4 @@
-#include "cli/disk.hpp"
+#include "cli/files/disk.hpp"
 
 #include <fcntl.h>
 #include <fmt/format.h>

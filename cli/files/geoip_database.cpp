@@ -1,4 +1,4 @@
-#include "cli/geoip_database.hpp"
+#include "cli/files/geoip_database.hpp"
 
 #include <fmt/format.h>
 #include <maxminddb.h>

@@ -1,4 +1,4 @@
-#include "cli/input.hpp"
+#include "cli/files/input.hpp"
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -16,7 +16,7 @@
 #include <vector>
 
 #include "cli/console/error.hpp"
-#include "cli/disk.hpp"
+#include "cli/files/disk.hpp"
 #include "cli/platform/platform.hpp"
 #include "planner/base/text/nearest.hpp"
 #include "planner/base/text/visible_text.hpp"

@@ -1,4 +1,4 @@
-#include "cli/input_files.hpp"
+#include "cli/files/input_files.hpp"
 
 #include <fmt/format.h>
 
@@ -8,8 +8,8 @@
 #include <sstream>
 
 #include "cli/console/error.hpp"
-#include "cli/input.hpp"
-#include "cli/input_text.hpp"
+#include "cli/files/input.hpp"
+#include "cli/files/input_text.hpp"
 #include "cli/process/process.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/commands/lint/found_files.hpp"

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/arguments.hpp"
+#include "cli/arguments/arguments.hpp"
 #include "planner/base/model/input_files.hpp"
 #include "planner/base/text/sources.hpp"
 

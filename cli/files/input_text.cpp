@@ -1,13 +1,12 @@
 // This file passes the bytes that cli/input reads to planner::intake.
-#include "cli/input_text.hpp"
+#include "cli/files/input_text.hpp"
 
 #include <optional>
 #include <utility>
 
-#include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/console/error.hpp"
-#include "cli/input.hpp"
+#include "cli/files/input.hpp"
 #include "planner/input/intake/encoding.hpp"
 #include "planner/input/intake/large_dump.hpp"
 #include "planner/input/live/dump_files.hpp"
@@ -124,5 +123,7 @@ void require_rewritable(const std::string& path, const Input& before) {
   if (const std::string why = planner::intake::why_not_rewritable(before.form); !why.empty())
     throw Error(ExitCode::bad_input, Message("{}: was not changed, because {}", path, why));
 }
+
+std::string shown_name(const std::string& spec) { return spec == "-" ? "<stdin>" : spec; }
 
 }  // namespace cli

@@ -47,4 +47,7 @@ void require_kind(const std::string& name, std::string_view text, planner::intak
 /// Throws Error with exit code 2 if rewriting the file would lose content, such as lines that cleaning skipped.
 void require_rewritable(const std::string& path, const Input& before);
 
+/// The name of a file in messages: "<stdin>" for "-".
+std::string shown_name(const std::string& spec);
+
 }  // namespace cli

@@ -1,13 +1,13 @@
-#include "cli/judged_input.hpp"
+#include "cli/files/judged_input.hpp"
 
 #include <map>
 #include <utility>
 
-#include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
-#include "cli/input_files.hpp"
-#include "cli/input_text.hpp"
-#include "cli/recipe_files.hpp"
+#include "cli/files/input_files.hpp"
+#include "cli/files/input_text.hpp"
+#include "cli/files/layout_text.hpp"
+#include "cli/files/recipe_files.hpp"
 #include "planner/base/docker/names.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/input/live/place_spec.hpp"

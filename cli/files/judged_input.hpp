@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/ask_swarm.hpp"
+#include "cli/files/layout_text.hpp"
 #include "planner/base/model/input_files.hpp"
 #include "planner/base/text/finding.hpp"
 #include "planner/base/text/sources.hpp"

@@ -1,4 +1,4 @@
-#include "cli/manifest.hpp"
+#include "cli/files/manifest.hpp"
 
 #include <algorithm>
 

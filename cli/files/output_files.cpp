@@ -1,5 +1,5 @@
 // What a plan may write over, and what it leaves alone.
-#include "cli/output_files.hpp"
+#include "cli/files/output_files.hpp"
 
 #include <fmt/format.h>
 #include <sys/stat.h>
@@ -12,9 +12,9 @@
 #include <utility>
 
 #include "cli/console/error.hpp"
-#include "cli/disk.hpp"
-#include "cli/manifest.hpp"
-#include "cli/transaction.hpp"
+#include "cli/files/disk.hpp"
+#include "cli/files/manifest.hpp"
+#include "cli/files/transaction.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/sha1.hpp"
 #include "planner/commands/pipeline/plan.hpp"

@@ -5,7 +5,7 @@
 #include <set>
 #include <sstream>
 
-#include "cli/output_files.hpp"
+#include "cli/files/output_files.hpp"
 #include "planner/base/text/line_changes.hpp"
 #include "planner/base/text/terminal_text.hpp"
 #include "planner/base/text/visible_text.hpp"

@@ -1,4 +1,4 @@
-#include "cli/recipe_files.hpp"
+#include "cli/files/recipe_files.hpp"
 
 #include <algorithm>
 #include <utility>

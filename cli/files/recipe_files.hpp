@@ -3,7 +3,7 @@
 // stack would seem to survive.
 #include <vector>
 
-#include "cli/input_files.hpp"
+#include "cli/files/input_files.hpp"
 #include "planner/base/model/input_files.hpp"
 
 namespace cli {

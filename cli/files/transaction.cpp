@@ -1,4 +1,4 @@
-#include "cli/transaction.hpp"
+#include "cli/files/transaction.hpp"
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -14,7 +14,7 @@
 #include <utility>
 
 #include "cli/console/error.hpp"
-#include "cli/journal_names.hpp"
+#include "cli/files/journal_names.hpp"
 #include "cli/platform/platform.hpp"
 #include "planner/base/text/sha1.hpp"
 

@@ -20,7 +20,7 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/disk.hpp"
+#include "cli/files/disk.hpp"
 
 namespace cli {
 

@@ -9,10 +9,10 @@
 #include <cstdio>
 
 #include "cli/console/error.hpp"
-#include "cli/journal_names.hpp"
-#include "cli/manifest.hpp"
+#include "cli/files/journal_names.hpp"
+#include "cli/files/manifest.hpp"
+#include "cli/files/transaction.hpp"
 #include "cli/platform/platform.hpp"
-#include "cli/transaction.hpp"
 #include "planner/base/text/sha1.hpp"
 #include "planner/commands/pipeline/plan.hpp"
 

@@ -1,4 +1,4 @@
-#include "cli/write_files.hpp"
+#include "cli/files/write_files.hpp"
 
 #include <fcntl.h>
 #include <signal.h>
@@ -11,8 +11,8 @@
 #include <utility>
 
 #include "cli/console/colours.hpp"
-#include "cli/disk.hpp"
-#include "cli/input.hpp"
+#include "cli/files/disk.hpp"
+#include "cli/files/input.hpp"
 
 namespace cli {
 namespace {

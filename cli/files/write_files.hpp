@@ -5,7 +5,7 @@
 #include <string>
 
 #include "cli/console/streams.hpp"
-#include "cli/transaction.hpp"
+#include "cli/files/transaction.hpp"
 
 namespace cli {
 

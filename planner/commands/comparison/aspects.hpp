@@ -5,8 +5,8 @@
 // whether it makes things worse.
 #include <vector>
 
-#include "planner/output/comparison/report_changes.hpp"
-#include "planner/output/comparison/report_pair.hpp"
+#include "planner/commands/comparison/report_changes.hpp"
+#include "planner/commands/comparison/report_pair.hpp"
 
 namespace planner::comparison {
 

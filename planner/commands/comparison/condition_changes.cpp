@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "planner/base/text/wording.hpp"
-#include "planner/output/comparison/aspects.hpp"
+#include "planner/commands/comparison/aspects.hpp"
 
 namespace planner::comparison {
 namespace {

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "planner/output/comparison/aspects.hpp"
+#include "planner/commands/comparison/aspects.hpp"
 
 namespace planner::comparison {
 namespace {

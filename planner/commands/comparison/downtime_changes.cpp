@@ -8,7 +8,7 @@
 #include <optional>
 
 #include "planner/base/text/wording.hpp"
-#include "planner/output/comparison/aspects.hpp"
+#include "planner/commands/comparison/aspects.hpp"
 
 namespace planner::comparison {
 namespace {

@@ -1,5 +1,5 @@
 // Compares the parts on each level that both reports have.
-#include "planner/output/comparison/report_changes.hpp"
+#include "planner/commands/comparison/report_changes.hpp"
 
 #include <fmt/format.h>
 
@@ -8,7 +8,7 @@
 #include <tuple>
 
 #include "planner/base/text/wording.hpp"
-#include "planner/output/comparison/aspects.hpp"
+#include "planner/commands/comparison/aspects.hpp"
 
 namespace planner::comparison {
 namespace {

@@ -9,7 +9,7 @@
 #include <variant>
 #include <vector>
 
-#include "planner/output/comparison/report_summary.hpp"
+#include "planner/commands/comparison/report_summary.hpp"
 
 namespace planner::comparison {
 

@@ -10,7 +10,7 @@
 #include "planner/analysis/application/part_words.hpp"
 #include "planner/base/text/terminal_text.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/output/comparison/report_changes.hpp"
+#include "planner/commands/comparison/report_changes.hpp"
 #include "planner/output/languages/json_text.hpp"
 #include "planner/output/report/report_formats.hpp"
 

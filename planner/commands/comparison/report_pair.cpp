@@ -1,5 +1,5 @@
 // Parts are matched by kind and name. Of the others, a service is matched by its data, and a quorum by its members.
-#include "planner/output/comparison/report_pair.hpp"
+#include "planner/commands/comparison/report_pair.hpp"
 
 #include <algorithm>
 

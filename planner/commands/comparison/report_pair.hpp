@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/output/comparison/report_summary.hpp"
+#include "planner/commands/comparison/report_summary.hpp"
 
 namespace planner::comparison {
 

@@ -1,4 +1,4 @@
-#include "planner/output/comparison/report_summary.hpp"
+#include "planner/commands/comparison/report_summary.hpp"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

@@ -13,12 +13,12 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/base/toml_text/print_toml.hpp"
 #include "planner/base/yaml/yaml_tree.hpp"
+#include "planner/edits/file_edits/data_pins.hpp"
+#include "planner/edits/file_edits/draft_steps.hpp"
 #include "planner/input/compose/given_variables.hpp"
 #include "planner/input/stackfile/data_folder.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
 #include "planner/input/stackfile/recovery_time.hpp"
-#include "planner/output/file_edits/data_pins.hpp"
-#include "planner/output/file_edits/draft_steps.hpp"
 
 namespace planner::init {
 namespace {

@@ -11,9 +11,9 @@
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/edits/file_edits/mount_index.hpp"
 #include "planner/input/layout/place_names.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
-#include "planner/output/file_edits/mount_index.hpp"
 
 namespace planner::init {
 namespace {

@@ -10,7 +10,7 @@
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/commands/lint/script_text.hpp"
-#include "planner/output/file_edits/draft_steps.hpp"
+#include "planner/edits/file_edits/draft_steps.hpp"
 
 namespace planner::init {
 namespace {

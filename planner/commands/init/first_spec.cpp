@@ -21,9 +21,9 @@
 #include "planner/commands/init/running_names.hpp"
 #include "planner/commands/init/spec_parts.hpp"
 #include "planner/commands/pipeline/stopping_findings.hpp"
+#include "planner/edits/file_edits/draft_steps.hpp"
 #include "planner/input/live/import_spec.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
-#include "planner/output/file_edits/draft_steps.hpp"
 #include "planner/output/reference/starter_spec.hpp"
 
 namespace planner::init {

@@ -14,8 +14,8 @@
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/edits/file_edits/mount_index.hpp"
 #include "planner/input/compose/config_files.hpp"
-#include "planner/output/file_edits/mount_index.hpp"
 
 namespace planner::init {
 namespace {

@@ -13,7 +13,7 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/yaml_tree.hpp"
 #include "planner/commands/pipeline/merge_stacks.hpp"
-#include "planner/output/recipes/private_ports.hpp"
+#include "planner/edits/recipes/private_ports.hpp"
 #include "planner/rules/services/service_constraints.hpp"
 
 namespace planner::pipeline {

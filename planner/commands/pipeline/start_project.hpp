@@ -11,7 +11,7 @@
 #include "planner/base/model/input_files.hpp"
 #include "planner/base/model/stack_source.hpp"
 #include "planner/base/text/finding.hpp"
-#include "planner/output/recipes/write_recipe.hpp"
+#include "planner/edits/recipes/write_recipe.hpp"
 #include "planner/output/reference/starter_spec.hpp"
 
 namespace planner::pipeline {

@@ -9,9 +9,9 @@
 #include "planner/base/model/placeholder_hosts.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/commands/comparison/report_changes.hpp"
 #include "planner/commands/replan/changed_rows.hpp"
 #include "planner/commands/replan/new_findings.hpp"
-#include "planner/output/comparison/report_changes.hpp"
 
 namespace planner::replan {
 namespace {

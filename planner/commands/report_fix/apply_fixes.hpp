@@ -7,7 +7,7 @@
 #include <string>
 
 #include "planner/commands/report_fix/fitted_recipes.hpp"
-#include "planner/output/file_edits/draft.hpp"
+#include "planner/edits/file_edits/draft.hpp"
 #include "planner/output/report/steps/fix_record.hpp"
 
 namespace planner::report_fix {

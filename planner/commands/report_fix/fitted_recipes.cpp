@@ -11,7 +11,7 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/base/toml_text/entries.hpp"
 #include "planner/commands/pipeline/start_project.hpp"
-#include "planner/output/file_edits/draft.hpp"
+#include "planner/edits/file_edits/draft.hpp"
 #include "planner/rules/services/service_constraints.hpp"
 
 namespace planner::report_fix {

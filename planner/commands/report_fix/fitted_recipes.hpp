@@ -8,8 +8,8 @@
 #include <string>
 
 #include "planner/commands/report_fix/project.hpp"
-#include "planner/output/file_edits/auto_fixes.hpp"
-#include "planner/output/recipes/write_recipe.hpp"
+#include "planner/edits/file_edits/auto_fixes.hpp"
+#include "planner/edits/recipes/write_recipe.hpp"
 
 namespace planner::report_fix {
 

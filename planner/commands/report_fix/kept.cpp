@@ -9,9 +9,9 @@
 #include "planner/base/docker/constraint.hpp"
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/ascii.hpp"
+#include "planner/edits/file_edits/mount_index.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
 #include "planner/input/stackfile/read_service.hpp"
-#include "planner/output/file_edits/mount_index.hpp"
 
 namespace planner::report_fix {
 namespace {

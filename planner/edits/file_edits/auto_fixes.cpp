@@ -1,4 +1,4 @@
-#include "planner/output/file_edits/auto_fixes.hpp"
+#include "planner/edits/file_edits/auto_fixes.hpp"
 
 #include <fmt/format.h>
 
@@ -12,10 +12,10 @@
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/output/file_edits/data_pins.hpp"
-#include "planner/output/file_edits/open_questions.hpp"
-#include "planner/output/file_edits/shared_storage.hpp"
-#include "planner/output/recipes/write_recipe.hpp"
+#include "planner/edits/file_edits/data_pins.hpp"
+#include "planner/edits/file_edits/open_questions.hpp"
+#include "planner/edits/file_edits/shared_storage.hpp"
+#include "planner/edits/recipes/write_recipe.hpp"
 #include "planner/rules/services/service_constraints.hpp"
 #include "planner/rules/wording/keep_in_place.hpp"
 #include "planner/rules/wording/placement_fix.hpp"

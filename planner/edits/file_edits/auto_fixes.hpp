@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "planner/analysis/advice/edit.hpp"
-#include "planner/output/file_edits/phrase.hpp"
-#include "planner/output/file_edits/written_input.hpp"
+#include "planner/edits/file_edits/phrase.hpp"
+#include "planner/edits/file_edits/written_input.hpp"
 
 namespace planner::file_edits {
 

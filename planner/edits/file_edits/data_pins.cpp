@@ -1,4 +1,4 @@
-#include "planner/output/file_edits/data_pins.hpp"
+#include "planner/edits/file_edits/data_pins.hpp"
 
 #include <fmt/format.h>
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "planner/analysis/advice/edit.hpp"
-#include "planner/output/file_edits/mount_index.hpp"
+#include "planner/edits/file_edits/mount_index.hpp"
 
 namespace planner::file_edits {
 

@@ -1,4 +1,4 @@
-#include "planner/output/file_edits/draft.hpp"
+#include "planner/edits/file_edits/draft.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -9,8 +9,8 @@
 #include "planner/base/docker/compose_keys.hpp"
 #include "planner/base/toml_text/print_toml.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
-#include "planner/output/file_edits/draft_steps.hpp"
-#include "planner/output/file_edits/mount_index.hpp"
+#include "planner/edits/file_edits/draft_steps.hpp"
+#include "planner/edits/file_edits/mount_index.hpp"
 
 namespace planner::file_edits {
 namespace {

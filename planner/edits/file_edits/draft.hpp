@@ -13,8 +13,8 @@
 #include "planner/analysis/advice/edit.hpp"
 #include "planner/base/toml_text/change_toml.hpp"
 #include "planner/base/yaml/change_yaml.hpp"
-#include "planner/output/file_edits/phrase.hpp"
-#include "planner/output/file_edits/written_input.hpp"
+#include "planner/edits/file_edits/phrase.hpp"
+#include "planner/edits/file_edits/written_input.hpp"
 
 namespace planner::file_edits {
 

@@ -9,9 +9,9 @@
 #include "planner/base/docker/heartbeat.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/toml_text/print_toml.hpp"
+#include "planner/edits/file_edits/draft_steps.hpp"
 #include "planner/input/live/spec_nodes.hpp"
 #include "planner/input/stackfile/mere_pin.hpp"
-#include "planner/output/file_edits/draft_steps.hpp"
 
 namespace planner::file_edits {
 namespace {

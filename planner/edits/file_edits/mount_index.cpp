@@ -1,4 +1,4 @@
-#include "planner/output/file_edits/mount_index.hpp"
+#include "planner/edits/file_edits/mount_index.hpp"
 
 #include "planner/base/catalogue/volume_storage.hpp"
 #include "planner/base/docker/template.hpp"

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/output/file_edits/written_input.hpp"
+#include "planner/edits/file_edits/written_input.hpp"
 
 namespace planner::file_edits {
 

@@ -1,4 +1,4 @@
-#include "planner/output/file_edits/open_questions.hpp"
+#include "planner/edits/file_edits/open_questions.hpp"
 
 #include <fmt/format.h>
 
@@ -12,9 +12,9 @@
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/edits/file_edits/mount_index.hpp"
 #include "planner/input/stackfile/mere_pin.hpp"
 #include "planner/input/stackfile/read_service.hpp"
-#include "planner/output/file_edits/mount_index.hpp"
 
 namespace planner::file_edits {
 namespace {

@@ -1,7 +1,7 @@
 #pragma once
 // Finds what swarmplan does not know about an automatic fix, so that `report --fix` asks or leaves the service alone
 // instead of guessing. `input` holds the user's files before the edit.
-#include "planner/output/file_edits/auto_fixes.hpp"
+#include "planner/edits/file_edits/auto_fixes.hpp"
 
 namespace planner::file_edits {
 

@@ -1,4 +1,4 @@
-#include "planner/output/file_edits/phrase.hpp"
+#include "planner/edits/file_edits/phrase.hpp"
 
 #include <map>
 #include <set>

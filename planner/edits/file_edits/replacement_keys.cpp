@@ -3,9 +3,9 @@
 
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/path.hpp"
+#include "planner/edits/file_edits/draft_steps.hpp"
+#include "planner/edits/file_edits/mount_index.hpp"
 #include "planner/input/stackfile/moved_service.hpp"
-#include "planner/output/file_edits/draft_steps.hpp"
-#include "planner/output/file_edits/mount_index.hpp"
 
 namespace planner::file_edits {
 namespace {

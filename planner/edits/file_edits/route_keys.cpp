@@ -9,9 +9,9 @@
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/edits/file_edits/draft_steps.hpp"
 #include "planner/input/traefik/traefik_proxy.hpp"
 #include "planner/input/traefik/traefik_upgrade.hpp"
-#include "planner/output/file_edits/draft_steps.hpp"
 
 namespace planner::file_edits {
 namespace {

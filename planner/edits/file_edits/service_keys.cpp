@@ -8,8 +8,8 @@
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/toml_text/print_toml.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/edits/file_edits/draft_steps.hpp"
 #include "planner/input/stackfile/mere_pin.hpp"
-#include "planner/output/file_edits/draft_steps.hpp"
 
 namespace planner::file_edits {
 namespace {

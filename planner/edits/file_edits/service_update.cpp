@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "planner/base/text/shell_word.hpp"
-#include "planner/output/file_edits/draft_steps.hpp"
+#include "planner/edits/file_edits/draft_steps.hpp"
 
 namespace planner::file_edits {
 

@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-#include "planner/output/file_edits/shared_paths.hpp"
+#include "planner/edits/file_edits/shared_paths.hpp"
 
 namespace planner::file_edits {
 

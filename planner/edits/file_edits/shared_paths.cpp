@@ -1,4 +1,4 @@
-#include "planner/output/file_edits/shared_paths.hpp"
+#include "planner/edits/file_edits/shared_paths.hpp"
 
 #include <fmt/format.h>
 

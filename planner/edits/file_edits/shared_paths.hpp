@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "planner/output/file_edits/mount_index.hpp"
+#include "planner/edits/file_edits/mount_index.hpp"
 
 namespace planner::file_edits {
 

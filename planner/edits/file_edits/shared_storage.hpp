@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "planner/analysis/advice/edit.hpp"
-#include "planner/output/file_edits/shared_mounts.hpp"
+#include "planner/edits/file_edits/shared_mounts.hpp"
 
 namespace planner::file_edits {
 

@@ -8,9 +8,9 @@
 #include "planner/base/catalogue/volume_storage.hpp"
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
-#include "planner/output/file_edits/draft_steps.hpp"
-#include "planner/output/file_edits/shared_mounts.hpp"
-#include "planner/output/file_edits/shared_paths.hpp"
+#include "planner/edits/file_edits/draft_steps.hpp"
+#include "planner/edits/file_edits/shared_mounts.hpp"
+#include "planner/edits/file_edits/shared_paths.hpp"
 
 namespace planner::file_edits {
 namespace {

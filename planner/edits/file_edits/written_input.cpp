@@ -1,13 +1,13 @@
-#include "planner/output/file_edits/written_input.hpp"
+#include "planner/edits/file_edits/written_input.hpp"
 
 #include <algorithm>
 
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/base/yaml/yaml_tree.hpp"
+#include "planner/edits/file_edits/mount_index.hpp"
 #include "planner/input/layout/short_names.hpp"
 #include "planner/input/stackfile/mere_pin.hpp"
-#include "planner/output/file_edits/mount_index.hpp"
 
 namespace planner::file_edits {
 namespace {

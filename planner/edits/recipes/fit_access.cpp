@@ -7,8 +7,8 @@
 #include "planner/base/docker/short_syntax.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/edits/recipes/fitting.hpp"
 #include "planner/input/stackfile/read_service.hpp"
-#include "planner/output/recipes/fitting.hpp"
 
 namespace planner::recipes {
 namespace {

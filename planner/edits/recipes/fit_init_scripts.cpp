@@ -5,7 +5,7 @@
 #include "planner/base/docker/template.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/word_list.hpp"
-#include "planner/output/recipes/fitting.hpp"
+#include "planner/edits/recipes/fitting.hpp"
 
 namespace planner::recipes {
 namespace {

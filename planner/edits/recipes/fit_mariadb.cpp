@@ -7,10 +7,10 @@
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/edits/recipes/fitting.hpp"
+#include "planner/edits/recipes/mariadb_options.hpp"
+#include "planner/edits/recipes/old_command.hpp"
 #include "planner/input/stackfile/database_password.hpp"
-#include "planner/output/recipes/fitting.hpp"
-#include "planner/output/recipes/mariadb_options.hpp"
-#include "planner/output/recipes/old_command.hpp"
 
 namespace planner::recipes {
 namespace {

@@ -10,8 +10,8 @@
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/edits/recipes/fitting.hpp"
 #include "planner/input/stackfile/mere_pin.hpp"
-#include "planner/output/recipes/fitting.hpp"
 
 namespace planner::recipes {
 namespace {

@@ -11,10 +11,10 @@
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/edits/recipes/fitting.hpp"
+#include "planner/edits/recipes/old_command.hpp"
+#include "planner/edits/recipes/postgres_options.hpp"
 #include "planner/input/stackfile/data_folder.hpp"
-#include "planner/output/recipes/fitting.hpp"
-#include "planner/output/recipes/old_command.hpp"
-#include "planner/output/recipes/postgres_options.hpp"
 
 namespace planner::recipes {
 namespace {

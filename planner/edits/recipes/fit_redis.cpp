@@ -8,11 +8,11 @@
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
-#include "planner/output/recipes/fit_valkey.hpp"
-#include "planner/output/recipes/fitting.hpp"
-#include "planner/output/recipes/left_over.hpp"
-#include "planner/output/recipes/old_command.hpp"
-#include "planner/output/recipes/redis_options.hpp"
+#include "planner/edits/recipes/fit_valkey.hpp"
+#include "planner/edits/recipes/fitting.hpp"
+#include "planner/edits/recipes/left_over.hpp"
+#include "planner/edits/recipes/old_command.hpp"
+#include "planner/edits/recipes/redis_options.hpp"
 
 namespace planner::recipes {
 namespace {

@@ -6,7 +6,7 @@
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
-#include "planner/output/recipes/fitting.hpp"
+#include "planner/edits/recipes/fitting.hpp"
 
 namespace planner::recipes {
 namespace {

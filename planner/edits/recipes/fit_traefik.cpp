@@ -7,12 +7,12 @@
 #include "planner/base/catalogue/volume_storage.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/edits/recipes/fit_traefik_labels.hpp"
+#include "planner/edits/recipes/fitting.hpp"
+#include "planner/edits/recipes/old_command.hpp"
 #include "planner/input/traefik/traefik_dated_flags.hpp"
 #include "planner/input/traefik/traefik_proxy.hpp"
 #include "planner/input/traefik/traefik_upgrade.hpp"
-#include "planner/output/recipes/fit_traefik_labels.hpp"
-#include "planner/output/recipes/fitting.hpp"
-#include "planner/output/recipes/old_command.hpp"
 
 namespace planner::recipes {
 namespace {

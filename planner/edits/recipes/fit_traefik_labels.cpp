@@ -1,4 +1,4 @@
-#include "planner/output/recipes/fit_traefik_labels.hpp"
+#include "planner/edits/recipes/fit_traefik_labels.hpp"
 
 #include <fmt/format.h>
 

@@ -3,8 +3,8 @@
 // A recipe is a tested, highly available stack file that replaces the service.
 #include <vector>
 
+#include "planner/edits/recipes/fitting.hpp"
 #include "planner/input/traefik/traefik_flags.hpp"
-#include "planner/output/recipes/fitting.hpp"
 
 namespace planner::recipes {
 

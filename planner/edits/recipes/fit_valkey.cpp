@@ -1,5 +1,5 @@
 // Source: github.com/valkey-io/valkey-container, Dockerfile.template and docker-entrypoint.sh.
-#include "planner/output/recipes/fit_valkey.hpp"
+#include "planner/edits/recipes/fit_valkey.hpp"
 
 #include <fmt/format.h>
 

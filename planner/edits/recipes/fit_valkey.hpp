@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "planner/output/recipes/fitting.hpp"
-#include "planner/output/recipes/old_command.hpp"
+#include "planner/edits/recipes/fitting.hpp"
+#include "planner/edits/recipes/old_command.hpp"
 
 namespace planner::recipes {
 

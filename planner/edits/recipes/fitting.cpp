@@ -1,4 +1,4 @@
-#include "planner/output/recipes/fitting.hpp"
+#include "planner/edits/recipes/fitting.hpp"
 
 #include <fmt/format.h>
 

@@ -10,11 +10,11 @@
 #include <string_view>
 #include <vector>
 
+#include "planner/edits/recipes/old_image.hpp"
+#include "planner/edits/recipes/old_service.hpp"
+#include "planner/edits/recipes/recipe_lines.hpp"
+#include "planner/edits/recipes/write_recipe.hpp"
 #include "planner/input/stackfile/fitting_recipe.hpp"
-#include "planner/output/recipes/old_image.hpp"
-#include "planner/output/recipes/old_service.hpp"
-#include "planner/output/recipes/recipe_lines.hpp"
-#include "planner/output/recipes/write_recipe.hpp"
 
 namespace planner::recipes {
 

@@ -1,4 +1,4 @@
-#include "planner/output/recipes/left_over.hpp"
+#include "planner/edits/recipes/left_over.hpp"
 
 #include <fmt/format.h>
 
@@ -12,8 +12,8 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/print_yaml.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/edits/recipes/recipe_lines.hpp"
 #include "planner/input/stackfile/left_over_mark.hpp"
-#include "planner/output/recipes/recipe_lines.hpp"
 
 namespace planner::recipes {
 namespace {

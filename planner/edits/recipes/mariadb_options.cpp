@@ -1,11 +1,11 @@
-#include "planner/output/recipes/mariadb_options.hpp"
+#include "planner/edits/recipes/mariadb_options.hpp"
 
 #include <algorithm>
 #include <string_view>
 
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/word_list.hpp"
-#include "planner/output/recipes/old_command.hpp"
+#include "planner/edits/recipes/old_command.hpp"
 
 namespace planner::recipes {
 namespace {

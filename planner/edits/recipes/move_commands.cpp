@@ -1,4 +1,4 @@
-#include "planner/output/recipes/move_commands.hpp"
+#include "planner/edits/recipes/move_commands.hpp"
 
 #include <algorithm>
 #include <sstream>

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "planner/output/recipes/old_service.hpp"
+#include "planner/edits/recipes/old_service.hpp"
 
 namespace planner::recipes {
 

@@ -1,11 +1,11 @@
-#include "planner/output/recipes/old_command.hpp"
+#include "planner/edits/recipes/old_command.hpp"
 
 #include <algorithm>
 
 #include "planner/base/docker/short_syntax.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/word_list.hpp"
-#include "planner/output/recipes/recipe_lines.hpp"
+#include "planner/edits/recipes/recipe_lines.hpp"
 
 namespace planner::recipes {
 namespace {

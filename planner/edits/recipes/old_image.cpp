@@ -1,4 +1,4 @@
-#include "planner/output/recipes/old_image.hpp"
+#include "planner/edits/recipes/old_image.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

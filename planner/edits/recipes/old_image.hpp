@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "planner/edits/recipes/old_service.hpp"
 #include "planner/input/stackfile/fitting_recipe.hpp"
-#include "planner/output/recipes/old_service.hpp"
 
 namespace planner::recipes {
 

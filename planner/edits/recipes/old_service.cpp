@@ -1,4 +1,4 @@
-#include "planner/output/recipes/old_service.hpp"
+#include "planner/edits/recipes/old_service.hpp"
 
 #include <algorithm>
 

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "planner/base/model/service.hpp"
-#include "planner/output/recipes/old_settings.hpp"
+#include "planner/edits/recipes/old_settings.hpp"
 
 namespace planner::recipes {
 

@@ -1,4 +1,4 @@
-#include "planner/output/recipes/old_settings.hpp"
+#include "planner/edits/recipes/old_settings.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

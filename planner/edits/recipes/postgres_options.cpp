@@ -1,4 +1,4 @@
-#include "planner/output/recipes/postgres_options.hpp"
+#include "planner/edits/recipes/postgres_options.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "planner/output/recipes/private_ports.hpp"
+#include "planner/edits/recipes/private_ports.hpp"
 
 #include <fmt/format.h>
 

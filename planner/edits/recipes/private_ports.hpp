@@ -5,7 +5,7 @@
 #include <string>
 
 #include "planner/base/model/stack_source.hpp"
-#include "planner/output/recipes/old_service.hpp"
+#include "planner/edits/recipes/old_service.hpp"
 
 namespace planner::recipes {
 

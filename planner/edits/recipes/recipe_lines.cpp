@@ -1,4 +1,4 @@
-#include "planner/output/recipes/recipe_lines.hpp"
+#include "planner/edits/recipes/recipe_lines.hpp"
 
 #include <algorithm>
 #include <cassert>

@@ -1,4 +1,4 @@
-#include "planner/output/recipes/redis_options.hpp"
+#include "planner/edits/recipes/redis_options.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -8,7 +8,7 @@
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/ascii.hpp"
-#include "planner/output/recipes/old_command.hpp"
+#include "planner/edits/recipes/old_command.hpp"
 
 namespace planner::recipes {
 namespace {

@@ -1,4 +1,4 @@
-#include "planner/output/recipes/write_recipe.hpp"
+#include "planner/edits/recipes/write_recipe.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -13,10 +13,10 @@
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/edits/recipes/fitting.hpp"
+#include "planner/edits/recipes/left_over.hpp"
 #include "planner/input/stackfile/left_over_mark.hpp"
 #include "planner/input/traefik/traefik_proxy.hpp"
-#include "planner/output/recipes/fitting.hpp"
-#include "planner/output/recipes/left_over.hpp"
 
 namespace planner::recipes {
 namespace {

@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
+#include "planner/edits/recipes/move_commands.hpp"
+#include "planner/edits/recipes/old_service.hpp"
 #include "planner/input/stackfile/fitting_recipe.hpp"
-#include "planner/output/recipes/move_commands.hpp"
-#include "planner/output/recipes/old_service.hpp"
 
 namespace planner::recipes {
 

@@ -1,5 +1,5 @@
 // A task counts only while it runs. The evaluator also counts one that is starting, so its node is taken as drained.
-#include "planner/commands/apply/action_outlook.hpp"
+#include "planner/operations/apply/action_outlook.hpp"
 
 #include <fmt/format.h>
 
@@ -9,13 +9,13 @@
 
 #include "planner/analysis/application/part_words.hpp"
 #include "planner/analysis/failure/application_after.hpp"
-#include "planner/analysis/migration/workload.hpp"
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/commands/apply/beyond_tasks.hpp"
-#include "planner/commands/apply/forced_updates.hpp"
-#include "planner/commands/apply/stores.hpp"
-#include "planner/output/changes/migration_formats.hpp"
+#include "planner/operations/apply/beyond_tasks.hpp"
+#include "planner/operations/apply/forced_updates.hpp"
+#include "planner/operations/apply/stores.hpp"
+#include "planner/operations/changes/migration_formats.hpp"
+#include "planner/operations/ordering/workload.hpp"
 
 namespace planner::apply {
 namespace {

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "planner/commands/apply/caught_up.hpp"
-#include "planner/commands/apply/evaluation.hpp"
-#include "planner/commands/apply/writes.hpp"
+#include "planner/operations/apply/caught_up.hpp"
+#include "planner/operations/apply/evaluation.hpp"
+#include "planner/operations/apply/writes.hpp"
 
 namespace planner::apply {
 

@@ -1,4 +1,4 @@
-#include "planner/commands/apply/beyond_tasks.hpp"
+#include "planner/operations/apply/beyond_tasks.hpp"
 
 #include <fmt/format.h>
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/commands/apply/evaluation.hpp"
+#include "planner/operations/apply/evaluation.hpp"
 
 namespace planner::apply {
 

@@ -1,11 +1,11 @@
-#include "planner/commands/apply/caught_up.hpp"
+#include "planner/operations/apply/caught_up.hpp"
 
 #include <algorithm>
 #include <array>
 
 #include "planner/base/text/word_list.hpp"
-#include "planner/commands/apply/member_state.hpp"
 #include "planner/input/stackfile/recipe_copy.hpp"
+#include "planner/operations/apply/member_state.hpp"
 
 namespace planner::apply {
 namespace {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/commands/apply/present.hpp"
+#include "planner/operations/apply/present.hpp"
 
 namespace planner::apply {
 

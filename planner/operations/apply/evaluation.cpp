@@ -1,4 +1,4 @@
-#include "planner/commands/apply/evaluation.hpp"
+#include "planner/operations/apply/evaluation.hpp"
 
 #include <fmt/format.h>
 
@@ -6,10 +6,10 @@
 #include <utility>
 
 #include "planner/analysis/failure/application_after.hpp"
-#include "planner/commands/pipeline/beside_spec.hpp"
 #include "planner/commands/pipeline/find_hazards.hpp"
 #include "planner/input/live/live_cluster.hpp"
 #include "planner/input/live/read_dump.hpp"
+#include "planner/operations/steps/beside_spec.hpp"
 
 namespace planner::apply {
 namespace {

@@ -10,9 +10,9 @@
 
 #include "planner/analysis/failure/service_moves.hpp"
 #include "planner/analysis/migration/hosts.hpp"
-#include "planner/commands/apply/present.hpp"
-#include "planner/commands/deploy/request.hpp"
 #include "planner/commands/pipeline/assess.hpp"
+#include "planner/operations/apply/present.hpp"
+#include "planner/operations/deploy/request.hpp"
 
 namespace planner::apply {
 

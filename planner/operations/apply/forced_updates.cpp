@@ -1,4 +1,4 @@
-#include "planner/commands/apply/forced_updates.hpp"
+#include "planner/operations/apply/forced_updates.hpp"
 
 namespace planner::apply {
 

@@ -4,8 +4,8 @@
 
 #include <string>
 
-#include "planner/commands/apply/evaluation.hpp"
-#include "planner/commands/apply/writes.hpp"
+#include "planner/operations/apply/evaluation.hpp"
+#include "planner/operations/apply/writes.hpp"
 
 namespace planner::apply {
 

@@ -1,4 +1,4 @@
-#include "planner/commands/apply/label_data.hpp"
+#include "planner/operations/apply/label_data.hpp"
 
 #include <fmt/format.h>
 

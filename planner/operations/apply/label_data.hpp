@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "planner/commands/apply/label_targets.hpp"
-#include "planner/commands/deploy/service_data.hpp"
 #include "planner/input/stackfile/pin_labels.hpp"
+#include "planner/operations/apply/label_targets.hpp"
+#include "planner/operations/deploy/service_data.hpp"
 
 namespace planner::apply {
 

@@ -1,4 +1,4 @@
-#include "planner/commands/apply/label_plan.hpp"
+#include "planner/operations/apply/label_plan.hpp"
 
 #include <fmt/format.h>
 
@@ -6,9 +6,9 @@
 #include <iterator>
 #include <utility>
 
-#include "planner/commands/apply/action_outlook.hpp"
-#include "planner/commands/apply/label_data.hpp"
-#include "planner/commands/deploy/refusals.hpp"
+#include "planner/operations/apply/action_outlook.hpp"
+#include "planner/operations/apply/label_data.hpp"
+#include "planner/operations/deploy/refusals.hpp"
 
 namespace planner::apply {
 namespace {

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "planner/commands/apply/evaluation.hpp"
-#include "planner/commands/apply/writes.hpp"
+#include "planner/operations/apply/evaluation.hpp"
+#include "planner/operations/apply/writes.hpp"
 
 namespace planner::apply {
 

@@ -1,4 +1,4 @@
-#include "planner/commands/apply/label_targets.hpp"
+#include "planner/operations/apply/label_targets.hpp"
 
 #include <fmt/format.h>
 

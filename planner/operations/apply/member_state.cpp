@@ -1,4 +1,4 @@
-#include "planner/commands/apply/member_state.hpp"
+#include "planner/operations/apply/member_state.hpp"
 
 #include <fmt/format.h>
 
@@ -10,7 +10,7 @@
 #include <sstream>
 #include <vector>
 
-#include "planner/commands/deploy/spec_json.hpp"
+#include "planner/operations/deploy/spec_json.hpp"
 
 namespace planner::apply {
 namespace {

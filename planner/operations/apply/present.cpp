@@ -1,12 +1,12 @@
-#include "planner/commands/apply/present.hpp"
+#include "planner/operations/apply/present.hpp"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <tuple>
 #include <utility>
 
-#include "planner/commands/deploy/task_tally.hpp"
 #include "planner/input/live/read_dump.hpp"
+#include "planner/operations/deploy/task_tally.hpp"
 #include "planner/output/report/json/snapshot_json.hpp"
 
 namespace planner::apply {

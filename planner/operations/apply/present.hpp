@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "planner/commands/deploy/swarm.hpp"
 #include "planner/input/live/dump.hpp"
+#include "planner/operations/deploy/swarm.hpp"
 
 namespace planner::apply {
 

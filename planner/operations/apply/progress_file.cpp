@@ -1,4 +1,4 @@
-#include "planner/commands/apply/progress_file.hpp"
+#include "planner/operations/apply/progress_file.hpp"
 
 #include <algorithm>
 #include <charconv>

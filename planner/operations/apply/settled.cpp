@@ -1,4 +1,4 @@
-#include "planner/commands/apply/settled.hpp"
+#include "planner/operations/apply/settled.hpp"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "planner/commands/apply/stores.hpp"
+#include "planner/operations/apply/stores.hpp"
 
 #include <fmt/format.h>
 

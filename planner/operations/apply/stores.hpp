@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/commands/apply/action_outlook.hpp"
+#include "planner/operations/apply/action_outlook.hpp"
 
 namespace planner::apply {
 

@@ -1,4 +1,4 @@
-#include "planner/commands/apply/writes.hpp"
+#include "planner/operations/apply/writes.hpp"
 
 #include <fmt/format.h>
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "planner/base/model/topology.hpp"
-#include "planner/commands/apply/present.hpp"
+#include "planner/operations/apply/present.hpp"
 
 namespace planner::apply {
 

@@ -10,7 +10,7 @@
 #include "planner/analysis/failure/reboot_order.hpp"
 #include "planner/analysis/failure/service_moves.hpp"
 #include "planner/analysis/migration/hosts.hpp"
-#include "planner/analysis/migration/upgrade.hpp"
+#include "planner/operations/ordering/upgrade.hpp"
 #include "planner/output/languages/languages.hpp"
 #include "planner/output/report/story/story.hpp"
 

@@ -1,7 +1,7 @@
 // Prints an order of reboots or upgrades as JSON, in the format of schemas/maintain.schema.json.
 #include <nlohmann/json.hpp>
 
-#include "planner/output/changes/maintenance_formats.hpp"
+#include "planner/operations/changes/maintenance_formats.hpp"
 #include "planner/output/languages/json_text.hpp"
 #include "planner/output/report/simulation/simulation_report.hpp"
 

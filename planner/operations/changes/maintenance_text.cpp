@@ -8,7 +8,7 @@
 #include <set>
 
 #include "planner/base/text/wording.hpp"
-#include "planner/output/changes/maintenance_formats.hpp"
+#include "planner/operations/changes/maintenance_formats.hpp"
 #include "planner/output/report/simulation/simulation_report.hpp"
 #include "planner/output/report/story/input_words.hpp"
 #include "planner/output/report/story/story.hpp"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/analysis/migration/migration.hpp"
+#include "planner/operations/ordering/migration.hpp"
 #include "planner/output/languages/languages.hpp"
 #include "planner/output/report/story/story.hpp"
 

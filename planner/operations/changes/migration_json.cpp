@@ -1,7 +1,7 @@
 // Prints a migration as JSON, in the format of schemas/migrate.schema.json.
 #include <nlohmann/json.hpp>
 
-#include "planner/output/changes/migration_formats.hpp"
+#include "planner/operations/changes/migration_formats.hpp"
 #include "planner/output/languages/json_text.hpp"
 
 namespace planner::changes {

@@ -7,7 +7,7 @@
 
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/output/changes/migration_formats.hpp"
+#include "planner/operations/changes/migration_formats.hpp"
 #include "planner/output/report/story/story.hpp"
 
 namespace planner::changes {

@@ -9,7 +9,7 @@
 #include "planner/analysis/application/part_words.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/output/changes/maintenance_formats.hpp"
+#include "planner/operations/changes/maintenance_formats.hpp"
 
 namespace planner::changes {
 namespace {

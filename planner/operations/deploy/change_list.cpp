@@ -1,4 +1,4 @@
-#include "planner/commands/deploy/change_list.hpp"
+#include "planner/operations/deploy/change_list.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

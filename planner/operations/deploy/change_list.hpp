@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "planner/commands/deploy/changes.hpp"
+#include "planner/operations/deploy/changes.hpp"
 
 namespace planner::deploy {
 

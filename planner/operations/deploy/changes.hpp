@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/commands/deploy/images.hpp"
+#include "planner/operations/deploy/images.hpp"
 
 namespace planner::deploy {
 

@@ -6,8 +6,8 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
-#include "planner/commands/deploy/refusals.hpp"
-#include "planner/commands/deploy/watch.hpp"
+#include "planner/operations/deploy/refusals.hpp"
+#include "planner/operations/deploy/watch.hpp"
 
 namespace planner::deploy {
 namespace {

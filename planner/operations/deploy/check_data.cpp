@@ -6,10 +6,10 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/base/catalogue/served_product.hpp"
-#include "planner/commands/deploy/service_data.hpp"
 #include "planner/input/stackfile/data_folder.hpp"
 #include "planner/input/stackfile/database_password.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
+#include "planner/operations/deploy/service_data.hpp"
 
 namespace planner::deploy {
 namespace {

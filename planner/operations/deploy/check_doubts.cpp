@@ -1,8 +1,8 @@
 // Refuses a deploy for a problem of the files, but only if it would do a harm that the running service does not have.
 #include <algorithm>
 
-#include "planner/commands/deploy/service_data.hpp"
-#include "planner/commands/deploy/spec_differences.hpp"
+#include "planner/operations/deploy/service_data.hpp"
+#include "planner/operations/deploy/spec_differences.hpp"
 
 namespace planner::deploy {
 namespace {

@@ -6,8 +6,8 @@
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/word_list.hpp"
-#include "planner/commands/deploy/refusals.hpp"
-#include "planner/commands/deploy/task_tally.hpp"
+#include "planner/operations/deploy/refusals.hpp"
+#include "planner/operations/deploy/task_tally.hpp"
 
 namespace planner::deploy {
 namespace {

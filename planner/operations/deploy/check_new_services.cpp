@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "planner/commands/deploy/service_data.hpp"
+#include "planner/operations/deploy/service_data.hpp"
 #include "planner/rules/services/passed_files.hpp"
 
 namespace planner::deploy {

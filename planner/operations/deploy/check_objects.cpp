@@ -5,8 +5,8 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/base/text/wording.hpp"
-#include "planner/commands/deploy/refusals.hpp"
-#include "planner/commands/deploy/sending.hpp"
+#include "planner/operations/deploy/refusals.hpp"
+#include "planner/operations/deploy/sending.hpp"
 
 namespace planner::deploy {
 namespace {

@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/base/text/wording.hpp"
-#include "planner/commands/deploy/service_data.hpp"
+#include "planner/operations/deploy/service_data.hpp"
 
 namespace planner::deploy {
 namespace {

@@ -7,9 +7,9 @@
 #include <functional>
 #include <nlohmann/json.hpp>
 
-#include "planner/commands/deploy/changes.hpp"
-#include "planner/commands/deploy/spec_differences.hpp"
-#include "planner/commands/deploy/task_tally.hpp"
+#include "planner/operations/deploy/changes.hpp"
+#include "planner/operations/deploy/spec_differences.hpp"
+#include "planner/operations/deploy/task_tally.hpp"
 
 namespace planner::deploy {
 namespace {

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "planner/commands/deploy/changes.hpp"
+#include "planner/operations/deploy/changes.hpp"
 
 namespace planner::deploy {
 namespace {

@@ -1,6 +1,6 @@
 // `docker stack deploy` drops the digest of an image if its registry does not answer. That replaces the tasks, and the
 // nodes may know the image only by its digest. So a service never loses a digest here.
-#include "planner/commands/deploy/images.hpp"
+#include "planner/operations/deploy/images.hpp"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

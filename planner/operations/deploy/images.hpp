@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "planner/commands/deploy/request.hpp"
+#include "planner/operations/deploy/request.hpp"
 
 namespace planner::deploy {
 

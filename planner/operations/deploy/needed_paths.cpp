@@ -1,4 +1,4 @@
-#include "planner/commands/deploy/needed_paths.hpp"
+#include "planner/operations/deploy/needed_paths.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -6,7 +6,7 @@
 #include <functional>
 #include <string>
 
-#include "planner/commands/deploy/changes.hpp"
+#include "planner/operations/deploy/changes.hpp"
 
 namespace planner::deploy {
 

@@ -1,4 +1,4 @@
-#include "planner/commands/deploy/refusals.hpp"
+#include "planner/operations/deploy/refusals.hpp"
 
 #include <fmt/format.h>
 
@@ -9,8 +9,8 @@
 #include "planner/base/docker/image_name.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/commands/deploy/spec_differences.hpp"
-#include "planner/commands/deploy/task_tally.hpp"
+#include "planner/operations/deploy/spec_differences.hpp"
+#include "planner/operations/deploy/task_tally.hpp"
 
 namespace planner::deploy {
 namespace {

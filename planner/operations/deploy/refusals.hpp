@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/commands/deploy/changes.hpp"
+#include "planner/operations/deploy/changes.hpp"
 
 namespace planner::deploy {
 

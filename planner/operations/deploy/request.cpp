@@ -1,4 +1,4 @@
-#include "planner/commands/deploy/request.hpp"
+#include "planner/operations/deploy/request.hpp"
 
 #include <algorithm>
 #include <array>

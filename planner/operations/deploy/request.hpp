@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
-#include "planner/commands/deploy/stages.hpp"
-#include "planner/commands/deploy/swarm.hpp"
 #include "planner/input/stackfile/stack.hpp"
 #include "planner/input/stackfile/stack_file.hpp"
+#include "planner/operations/deploy/stages.hpp"
+#include "planner/operations/deploy/swarm.hpp"
 
 namespace planner::deploy {
 

@@ -1,10 +1,10 @@
-#include "planner/commands/deploy/sending.hpp"
+#include "planner/operations/deploy/sending.hpp"
 
 #include <fmt/format.h>
 
 #include <nlohmann/json.hpp>
 
-#include "planner/commands/deploy/spec_differences.hpp"
+#include "planner/operations/deploy/spec_differences.hpp"
 
 namespace planner::deploy {
 namespace {

@@ -5,7 +5,7 @@
 #include <map>
 #include <string>
 
-#include "planner/commands/deploy/changes.hpp"
+#include "planner/operations/deploy/changes.hpp"
 
 namespace planner::deploy {
 

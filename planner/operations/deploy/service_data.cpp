@@ -1,4 +1,4 @@
-#include "planner/commands/deploy/service_data.hpp"
+#include "planner/operations/deploy/service_data.hpp"
 
 #include <fmt/format.h>
 

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "planner/analysis/left_data/data_changes.hpp"
-#include "planner/commands/deploy/refusals.hpp"
+#include "planner/operations/deploy/refusals.hpp"
 
 namespace planner::deploy {
 

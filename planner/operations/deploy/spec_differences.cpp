@@ -1,4 +1,4 @@
-#include "planner/commands/deploy/spec_differences.hpp"
+#include "planner/operations/deploy/spec_differences.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "planner/commands/deploy/spec_json.hpp"
+#include "planner/operations/deploy/spec_json.hpp"
 
 namespace planner::deploy {
 

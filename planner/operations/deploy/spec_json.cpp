@@ -1,5 +1,5 @@
 // The defaults are those of github.com/moby/moby daemon/cluster/convert and of github.com/moby/swarmkit api/defaults.
-#include "planner/commands/deploy/spec_json.hpp"
+#include "planner/operations/deploy/spec_json.hpp"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

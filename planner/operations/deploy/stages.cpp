@@ -1,4 +1,4 @@
-#include "planner/commands/deploy/stages.hpp"
+#include "planner/operations/deploy/stages.hpp"
 
 #include <algorithm>
 #include <utility>

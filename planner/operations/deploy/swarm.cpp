@@ -1,4 +1,4 @@
-#include "planner/commands/deploy/swarm.hpp"
+#include "planner/operations/deploy/swarm.hpp"
 
 #include <algorithm>
 #include <functional>

@@ -10,7 +10,7 @@
 
 #include "planner/base/docker/node_match.hpp"
 #include "planner/base/model/service.hpp"
-#include "planner/commands/deploy/spec_json.hpp"
+#include "planner/operations/deploy/spec_json.hpp"
 
 namespace planner::deploy {
 

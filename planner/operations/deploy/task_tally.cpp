@@ -1,5 +1,5 @@
 // tests/engines/swarm/deploy_on_engines shows the behaviour of Swarm on which this file relies.
-#include "planner/commands/deploy/task_tally.hpp"
+#include "planner/operations/deploy/task_tally.hpp"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/commands/deploy/swarm.hpp"
+#include "planner/operations/deploy/swarm.hpp"
 
 namespace planner::deploy {
 

@@ -1,5 +1,5 @@
 // tests/engines/swarm/deploy_on_engines shows the behaviour of Swarm on which this file relies.
-#include "planner/commands/deploy/watch.hpp"
+#include "planner/operations/deploy/watch.hpp"
 
 #include <fmt/format.h>
 
@@ -8,8 +8,8 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/base/text/wording.hpp"
-#include "planner/commands/deploy/spec_differences.hpp"
 #include "planner/input/live/moment.hpp"
+#include "planner/operations/deploy/spec_differences.hpp"
 
 namespace planner::deploy {
 namespace {

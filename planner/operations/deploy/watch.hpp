@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "planner/commands/deploy/changes.hpp"
-#include "planner/commands/deploy/task_tally.hpp"
+#include "planner/operations/deploy/changes.hpp"
+#include "planner/operations/deploy/task_tally.hpp"
 
 namespace planner::deploy {
 

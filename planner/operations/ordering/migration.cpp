@@ -1,5 +1,5 @@
 // Puts joins, labels, changes of roles, drains and leaves in order.
-#include "planner/analysis/migration/migration.hpp"
+#include "planner/operations/ordering/migration.hpp"
 
 #include <algorithm>
 #include <array>

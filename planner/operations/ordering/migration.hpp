@@ -17,8 +17,8 @@
 #include <vector>
 
 #include "planner/analysis/migration/hosts.hpp"
-#include "planner/analysis/migration/workload.hpp"
 #include "planner/analysis/roles/role_order.hpp"
+#include "planner/operations/ordering/workload.hpp"
 
 namespace planner::migration {
 

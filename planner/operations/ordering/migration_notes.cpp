@@ -5,7 +5,6 @@
 #include <map>
 #include <set>
 
-#include "planner/analysis/migration/migration.hpp"
 #include "planner/analysis/migration/resized.hpp"
 #include "planner/base/docker/engine_facts.hpp"
 #include "planner/base/docker/heartbeat.hpp"
@@ -13,6 +12,7 @@
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/spread_labels.hpp"
+#include "planner/operations/ordering/migration.hpp"
 
 namespace planner::migration {
 namespace {

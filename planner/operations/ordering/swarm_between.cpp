@@ -1,4 +1,4 @@
-#include "planner/analysis/migration/swarm_between.hpp"
+#include "planner/operations/ordering/swarm_between.hpp"
 
 #include <map>
 #include <string>

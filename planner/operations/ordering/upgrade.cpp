@@ -1,5 +1,5 @@
 // Compares what holds on the present engines with what holds on the target release.
-#include "planner/analysis/migration/upgrade.hpp"
+#include "planner/operations/ordering/upgrade.hpp"
 
 #include <fmt/format.h>
 

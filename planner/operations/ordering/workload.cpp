@@ -1,4 +1,4 @@
-#include "planner/analysis/migration/workload.hpp"
+#include "planner/operations/ordering/workload.hpp"
 
 #include <fmt/format.h>
 

@@ -18,7 +18,7 @@
 #include "planner/analysis/application/verdict.hpp"
 #include "planner/analysis/failure/service_moves.hpp"
 #include "planner/analysis/migration/hosts.hpp"
-#include "planner/analysis/migration/swarm_between.hpp"
+#include "planner/operations/ordering/swarm_between.hpp"
 
 namespace planner::migration {
 

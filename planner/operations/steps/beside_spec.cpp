@@ -1,4 +1,4 @@
-#include "planner/commands/pipeline/beside_spec.hpp"
+#include "planner/operations/steps/beside_spec.hpp"
 
 #include <algorithm>
 #include <map>

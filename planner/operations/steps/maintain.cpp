@@ -6,13 +6,13 @@
 #include <utility>
 
 #include "planner/commands/pipeline/asked_labels.hpp"
-#include "planner/commands/pipeline/beside_spec.hpp"
 #include "planner/commands/pipeline/find_hazards.hpp"
-#include "planner/commands/pipeline/open_running.hpp"
 #include "planner/commands/pipeline/rebalance_swarm.hpp"
-#include "planner/commands/pipeline/swarm_steps.hpp"
 #include "planner/input/live/live_cluster.hpp"
-#include "planner/output/changes/maintenance_formats.hpp"
+#include "planner/operations/changes/maintenance_formats.hpp"
+#include "planner/operations/steps/beside_spec.hpp"
+#include "planner/operations/steps/open_running.hpp"
+#include "planner/operations/steps/swarm_steps.hpp"
 
 namespace planner::pipeline {
 namespace {

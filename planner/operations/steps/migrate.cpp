@@ -5,11 +5,11 @@
 #include "planner/analysis/drift/drift.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/commands/pipeline/assess.hpp"
-#include "planner/commands/pipeline/beside_spec.hpp"
 #include "planner/commands/pipeline/find_hazards.hpp"
-#include "planner/commands/pipeline/swarm_steps.hpp"
 #include "planner/input/live/manager_trouble.hpp"
-#include "planner/output/changes/migration_formats.hpp"
+#include "planner/operations/changes/migration_formats.hpp"
+#include "planner/operations/steps/beside_spec.hpp"
+#include "planner/operations/steps/swarm_steps.hpp"
 
 namespace planner::pipeline {
 namespace {

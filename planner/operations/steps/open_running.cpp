@@ -1,4 +1,4 @@
-#include "planner/commands/pipeline/open_running.hpp"
+#include "planner/operations/steps/open_running.hpp"
 
 #include <fmt/format.h>
 

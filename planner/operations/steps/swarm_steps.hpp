@@ -10,7 +10,7 @@
 
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/commands/pipeline/compare_swarm.hpp"
-#include "planner/output/changes/maintenance_formats.hpp"
+#include "planner/operations/changes/maintenance_formats.hpp"
 
 namespace planner::pipeline {
 

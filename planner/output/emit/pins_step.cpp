@@ -6,8 +6,8 @@
 
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/edits/file_edits/data_pins.hpp"
 #include "planner/input/stackfile/mere_pin.hpp"
-#include "planner/output/file_edits/data_pins.hpp"
 #include "planner/output/languages/markdown_text.hpp"
 #include "planner/output/report/steps/fix_lines.hpp"
 

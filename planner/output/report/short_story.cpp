@@ -9,7 +9,7 @@
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/output/file_edits/auto_fixes.hpp"
+#include "planner/edits/file_edits/auto_fixes.hpp"
 #include "planner/output/report/outage/outage_repairs.hpp"
 #include "planner/output/report/steps/advice_steps.hpp"
 #include "planner/output/report/story/input_words.hpp"

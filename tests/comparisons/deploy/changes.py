@@ -1,5 +1,5 @@
 """changes.py SWARMPLAN: checks that `swarmplan deploy` sends what differs and no more, and notices if something else
-runs afterwards. The Swarm is a mock. tests/unit/commands/deploy tests the single decisions."""
+runs afterwards. The Swarm is a mock. tests/unit/operations/deploy tests the single decisions."""
 import json
 import os
 import pathlib

@@ -1,5 +1,5 @@
 """guards.py SWARMPLAN: checks what `swarmplan deploy` and labels.sh refuse, that the printed fixes work, and that no
-password leaves the process. The Swarm is a mock. tests/unit/commands/deploy has each single refusal."""
+password leaves the process. The Swarm is a mock. tests/unit/operations/deploy has each single refusal."""
 import json
 import os
 import pathlib

@@ -2,9 +2,9 @@
 
 #include <nlohmann/json.hpp>
 
-#include "planner/commands/deploy/change_list.hpp"
-#include "planner/commands/deploy/refusals.hpp"
-#include "planner/commands/deploy/watch.hpp"
+#include "planner/operations/deploy/change_list.hpp"
+#include "planner/operations/deploy/refusals.hpp"
+#include "planner/operations/deploy/watch.hpp"
 
 namespace planner::test {
 namespace {

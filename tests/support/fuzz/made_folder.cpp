@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "cli/console/error.hpp"
-#include "cli/disk.hpp"
-#include "cli/manifest.hpp"
-#include "cli/output_files.hpp"
+#include "cli/files/disk.hpp"
+#include "cli/files/manifest.hpp"
+#include "cli/files/output_files.hpp"
 #include "cli/platform/platform.hpp"
 #include "planner/base/text/sha1.hpp"
 #include "planner/commands/pipeline/plan.hpp"

@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <vector>
 
-#include "cli/help.hpp"
+#include "cli/arguments/help.hpp"
 #include "planner/base/yaml/yaml_tree.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/commands/pipeline/compare_swarm.hpp"

@@ -1,6 +1,6 @@
 // These tests check how changes to several of the user's files are written together or printed as a patch.
 // tests/unit/cli/output_failures.cpp injects failures.
-#include "cli/changed_files.hpp"
+#include "cli/files/changed_files.hpp"
 
 #include <doctest/doctest.h>
 #include <sys/resource.h>
@@ -14,7 +14,7 @@
 #include <sstream>
 
 #include "cli/console/error.hpp"
-#include "cli/input_text.hpp"
+#include "cli/files/input_text.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "tests/support/attributes.hpp"
 #include "tests/support/other_programs.hpp"

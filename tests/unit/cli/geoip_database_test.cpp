@@ -1,4 +1,4 @@
-#include "cli/geoip_database.hpp"
+#include "cli/files/geoip_database.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,5 +1,5 @@
 // The help of every command, the manual page, and the examples of the spec reference.
-#include "cli/help.hpp"
+#include "cli/arguments/help.hpp"
 
 #include <doctest/doctest.h>
 

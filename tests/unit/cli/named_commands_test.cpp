@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/help.hpp"
+#include "cli/arguments/help.hpp"
 #include "tests/support/repository.hpp"
 
 namespace cli::test::named_commands_test {

@@ -30,13 +30,13 @@
 #include <string>
 #include <vector>
 
-#include "cli/changed_files.hpp"
 #include "cli/console/error.hpp"
-#include "cli/output_files.hpp"
+#include "cli/files/changed_files.hpp"
+#include "cli/files/output_files.hpp"
+#include "cli/files/transaction.hpp"
+#include "cli/files/write_files.hpp"
 #include "cli/platform/platform.hpp"
 #include "cli/run.hpp"
-#include "cli/transaction.hpp"
-#include "cli/write_files.hpp"
 #include "tests/support/random_cases.hpp"
 
 namespace fs = std::filesystem;

@@ -1,5 +1,5 @@
 // Writing artifacts: all files or none, and never over a file that swarmplan did not write.
-#include "cli/output_files.hpp"
+#include "cli/files/output_files.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -16,10 +16,10 @@
 #include <sstream>
 
 #include "cli/console/error.hpp"
-#include "cli/disk.hpp"
+#include "cli/files/disk.hpp"
+#include "cli/files/transaction.hpp"
+#include "cli/files/write_files.hpp"
 #include "cli/platform/platform.hpp"
-#include "cli/transaction.hpp"
-#include "cli/write_files.hpp"
 #include "planner/base/text/sha1.hpp"
 #include "planner/commands/pipeline/plan.hpp"
 #include "planner/output/emit/emitter.hpp"

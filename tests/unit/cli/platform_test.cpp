@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/disk.hpp"
+#include "cli/files/disk.hpp"
 #include "tests/support/outcome.hpp"
 
 namespace cli::test::platform_test {

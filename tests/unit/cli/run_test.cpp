@@ -6,7 +6,7 @@
 #include <ostream>
 #include <sstream>
 
-#include "cli/help.hpp"
+#include "cli/arguments/help.hpp"
 #include "tests/support/outcome.hpp"
 
 namespace cli::test::run_test {

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/help.hpp"
+#include "cli/arguments/help.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/commands/pipeline/plan.hpp"
 #include "tests/support/outcome.hpp"

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/output/file_edits/draft.hpp"
+#include "planner/edits/file_edits/draft.hpp"
 
 namespace planner::report {
 

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "planner/output/file_edits/draft.hpp"
+#include "planner/edits/file_edits/draft.hpp"
 
 namespace planner::report {
 

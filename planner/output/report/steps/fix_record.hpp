@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "planner/output/file_edits/auto_fixes.hpp"
-#include "planner/output/recipes/move_commands.hpp"
+#include "planner/edits/file_edits/auto_fixes.hpp"
+#include "planner/edits/recipes/move_commands.hpp"
 #include "planner/output/report/steps/fix_lines.hpp"
 
 namespace planner::report {

@@ -8,7 +8,7 @@
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/output/file_edits/auto_fixes.hpp"
+#include "planner/edits/file_edits/auto_fixes.hpp"
 #include "planner/output/report/steps/copy_steps.hpp"
 
 namespace planner::report {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/output/file_edits/shared_storage.hpp"
+#include "planner/edits/file_edits/shared_storage.hpp"
 #include "planner/output/report/steps/fix_lines.hpp"
 
 namespace planner::report {

@@ -11,7 +11,7 @@
 #include "planner/analysis/failure/swarm_layout.hpp"
 #include "planner/analysis/placement/orchestrator.hpp"
 #include "planner/commands/pipeline/simulate.hpp"
-#include "planner/commands/pipeline/swarm_steps.hpp"
+#include "planner/operations/steps/swarm_steps.hpp"
 #include "planner/output/report/report_formats.hpp"
 #include "tests/support/judge.hpp"
 #include "tests/support/random_cases.hpp"

@@ -7,7 +7,7 @@
 
 #include "planner/commands/pipeline/import_swarm.hpp"
 #include "planner/commands/pipeline/simulate.hpp"
-#include "planner/commands/pipeline/swarm_steps.hpp"
+#include "planner/operations/steps/swarm_steps.hpp"
 #include "planner/output/report/report_formats.hpp"
 #include "tests/support/dumps.hpp"
 #include "tests/support/judge.hpp"

@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "planner/commands/pipeline/swarm_steps.hpp"
+#include "planner/operations/steps/swarm_steps.hpp"
 
 namespace planner::test::migrate_test {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "planner/analysis/placement/map_order.hpp"
 #include "planner/commands/pipeline/simulate.hpp"
-#include "planner/commands/pipeline/swarm_steps.hpp"
+#include "planner/operations/steps/swarm_steps.hpp"
 #include "tests/support/judge.hpp"
 #include "tests/support/random_cases.hpp"
 

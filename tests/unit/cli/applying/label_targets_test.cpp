@@ -1,5 +1,5 @@
 // Which nodes of a Swarm `labels --apply` takes for those of the spec.
-#include "planner/commands/apply/label_targets.hpp"
+#include "planner/operations/apply/label_targets.hpp"
 
 #include <doctest/doctest.h>
 

@@ -8,8 +8,8 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "cli/commands/today.hpp"
 #include "cli/console/colours.hpp"
-#include "cli/today.hpp"
 #include "tests/support/outcome.hpp"
 
 namespace cli::test::lint_test {

@@ -6,9 +6,9 @@
 #include <tuple>
 #include <vector>
 
-#include "planner/output/recipes/recipe_lines.hpp"
+#include "planner/edits/recipes/recipe_lines.hpp"
 #include "tests/support/outcome.hpp"
-#include "tests/unit/output/recipes/written_recipe.hpp"
+#include "tests/unit/edits/recipes/written_recipe.hpp"
 
 namespace cli::test::init_mariadb_test {
 namespace {

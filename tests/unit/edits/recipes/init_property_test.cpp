@@ -10,7 +10,7 @@
 
 #include "tests/support/outcome.hpp"
 #include "tests/support/random_cases.hpp"
-#include "tests/unit/output/recipes/written_recipe.hpp"
+#include "tests/unit/edits/recipes/written_recipe.hpp"
 
 namespace cli::test::init_property_test {
 namespace {

@@ -10,7 +10,7 @@
 #include "planner/commands/pipeline/merge_stacks.hpp"
 #include "planner/commands/pipeline/start_project.hpp"
 #include "tests/support/outcome.hpp"
-#include "tests/unit/output/recipes/written_recipe.hpp"
+#include "tests/unit/edits/recipes/written_recipe.hpp"
 
 namespace cli::test::init_replacement_test {
 namespace {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "tests/support/outcome.hpp"
-#include "tests/unit/output/recipes/written_recipe.hpp"
+#include "tests/unit/edits/recipes/written_recipe.hpp"
 
 namespace cli::test::init_settings_test {
 namespace {

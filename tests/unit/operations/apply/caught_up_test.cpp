@@ -1,13 +1,13 @@
 // Which services are members of a recipe, and when they have caught up.
-#include "planner/commands/apply/caught_up.hpp"
+#include "planner/operations/apply/caught_up.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
 #include <nlohmann/json.hpp>
 
-#include "planner/commands/apply/member_state.hpp"
-#include "tests/unit/commands/deploy/deploy_case.hpp"
+#include "planner/operations/apply/member_state.hpp"
+#include "tests/unit/operations/deploy/deploy_case.hpp"
 
 namespace planner::apply::caught_up_test {
 namespace {

@@ -1,9 +1,9 @@
 // The list and the JSON that a deploy prints.
-#include "planner/commands/deploy/change_list.hpp"
+#include "planner/operations/deploy/change_list.hpp"
 
 #include <doctest/doctest.h>
 
-#include "tests/unit/commands/deploy/deploy_case.hpp"
+#include "tests/unit/operations/deploy/deploy_case.hpp"
 
 namespace planner::deploy::test::change_list_test {
 

@@ -1,4 +1,4 @@
-#include "tests/unit/commands/deploy/deploy_case.hpp"
+#include "tests/unit/operations/deploy/deploy_case.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -8,9 +8,9 @@
 #include <array>
 #include <utility>
 
-#include "planner/commands/deploy/change_list.hpp"
-#include "planner/commands/deploy/sending.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
+#include "planner/operations/deploy/change_list.hpp"
+#include "planner/operations/deploy/sending.hpp"
 
 namespace planner::deploy::test {
 namespace {

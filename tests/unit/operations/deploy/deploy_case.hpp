@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "planner/commands/deploy/refusals.hpp"
-#include "tests/unit/commands/deploy/service_body.hpp"
+#include "planner/operations/deploy/refusals.hpp"
+#include "tests/unit/operations/deploy/service_body.hpp"
 
 namespace planner::deploy::test {
 

@@ -1,8 +1,8 @@
 // What counts as a difference, whether it restarts tasks, and what is then sent.
 #include <doctest/doctest.h>
 
-#include "planner/commands/deploy/sending.hpp"
-#include "tests/unit/commands/deploy/deploy_case.hpp"
+#include "planner/operations/deploy/sending.hpp"
+#include "tests/unit/operations/deploy/deploy_case.hpp"
 
 namespace planner::deploy::test::differences_test {
 namespace {

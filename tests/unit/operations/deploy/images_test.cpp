@@ -1,7 +1,7 @@
 // Which build of an image a service gets, and which registry login.
 #include <doctest/doctest.h>
 
-#include "tests/unit/commands/deploy/deploy_case.hpp"
+#include "tests/unit/operations/deploy/deploy_case.hpp"
 
 namespace planner::deploy::test::images_test {
 namespace {

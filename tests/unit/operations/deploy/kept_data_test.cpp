@@ -1,8 +1,8 @@
 // No deploy takes a running service away from its data, unless the user allows it.
 #include <doctest/doctest.h>
 
-#include "planner/commands/deploy/service_data.hpp"
-#include "tests/unit/commands/deploy/deploy_case.hpp"
+#include "planner/operations/deploy/service_data.hpp"
+#include "tests/unit/operations/deploy/deploy_case.hpp"
 
 namespace planner::deploy::test::kept_data_test {
 namespace {

@@ -1,8 +1,8 @@
 // The data of new services and stacks, which may take the place of running ones.
 #include <doctest/doctest.h>
 
-#include "planner/commands/deploy/needed_paths.hpp"
-#include "tests/unit/commands/deploy/deploy_case.hpp"
+#include "planner/operations/deploy/needed_paths.hpp"
+#include "tests/unit/operations/deploy/deploy_case.hpp"
 
 namespace planner::deploy::test::new_services_test {
 namespace {

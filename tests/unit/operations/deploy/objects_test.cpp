@@ -1,8 +1,8 @@
 // Networks, secrets and configs, the choice of services by name, and --prune.
 #include <doctest/doctest.h>
 
-#include "planner/commands/deploy/sending.hpp"
-#include "tests/unit/commands/deploy/deploy_case.hpp"
+#include "planner/operations/deploy/sending.hpp"
+#include "tests/unit/operations/deploy/deploy_case.hpp"
 
 namespace planner::deploy::test::objects_test {
 namespace {

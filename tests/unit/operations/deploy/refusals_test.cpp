@@ -2,7 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "planner/input/stackfile/read_stack.hpp"
-#include "tests/unit/commands/deploy/deploy_case.hpp"
+#include "tests/unit/operations/deploy/deploy_case.hpp"
 
 namespace planner::deploy::test::refusals_test {
 

@@ -1,4 +1,4 @@
-#include "tests/unit/commands/deploy/service_body.hpp"
+#include "tests/unit/operations/deploy/service_body.hpp"
 
 namespace planner::deploy::test {
 namespace {

@@ -1,7 +1,7 @@
 // Services that run once, services that a scheduler runs, and the stacks that come after them.
 #include <doctest/doctest.h>
 
-#include "tests/unit/commands/deploy/deploy_case.hpp"
+#include "tests/unit/operations/deploy/deploy_case.hpp"
 
 namespace planner::deploy::test::single_runs_test {
 namespace {

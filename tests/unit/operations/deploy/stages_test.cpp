@@ -1,5 +1,5 @@
 // The order in which the services of one stack are sent.
-#include "planner/commands/deploy/stages.hpp"
+#include "planner/operations/deploy/stages.hpp"
 
 #include <doctest/doctest.h>
 

@@ -4,9 +4,9 @@
 #include <array>
 #include <optional>
 
-#include "planner/commands/deploy/change_list.hpp"
-#include "planner/commands/deploy/watch.hpp"
-#include "tests/unit/commands/deploy/deploy_case.hpp"
+#include "planner/operations/deploy/change_list.hpp"
+#include "planner/operations/deploy/watch.hpp"
+#include "tests/unit/operations/deploy/deploy_case.hpp"
 
 namespace planner::deploy::test {
 

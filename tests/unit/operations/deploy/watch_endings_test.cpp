@@ -1,7 +1,7 @@
 // The wait for services whose tasks must or may end.
 #include <doctest/doctest.h>
 
-#include "tests/unit/commands/deploy/waiting.hpp"
+#include "tests/unit/operations/deploy/waiting.hpp"
 
 namespace planner::deploy::test::watch_endings_test {
 

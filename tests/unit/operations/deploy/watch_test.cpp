@@ -1,7 +1,7 @@
 // The wait for services that must keep running.
 #include <doctest/doctest.h>
 
-#include "tests/unit/commands/deploy/waiting.hpp"
+#include "tests/unit/operations/deploy/waiting.hpp"
 
 namespace planner::deploy::test::watch_test {
 namespace {
