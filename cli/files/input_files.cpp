@@ -70,8 +70,10 @@ planner::model::FileReading reading_of(const std::string& path) {
   if (absent && path.ends_with(".env")) return {.text = std::nullopt, .why = "there is no such file", .absent = true};
   try {
     std::string bytes = read_file(path, planner::text::kLargestInput);
-    planner::model::FileReading reading{planner::intake::take_in(bytes).text, {}};
-    if (const auto refusal = planner::intake::refuse_encoding(bytes, path)) {
+    const auto refusal = planner::intake::refuse_encoding(bytes, path);
+    planner::model::FileReading reading{
+        refusal ? planner::intake::for_search(bytes) : planner::intake::take_in(bytes).text, {}};
+    if (refusal) {
       reading.why = std::string(refusal->message);
       reading.fix = refusal->help;
     }

@@ -72,8 +72,9 @@ std::vector<std::string> services_fitting(const stackfile::TestedRecipe& recipe,
 recipes::ReadEnvFile env_file_reader(const RecipeRequest& request) {
   return [&request](const std::string& path) -> std::optional<std::string> {
     const std::string& first = request.files.front().first;
-    return request.read ? request.read(text::path_from(first.substr(0, first.rfind('/') + 1), path)).text
-                        : std::nullopt;
+    if (!request.read) return std::nullopt;
+    const model::FileReading file = request.read(text::path_from(first.substr(0, first.rfind('/') + 1), path));
+    return file.why.empty() ? file.text : std::nullopt;
   };
 }
 

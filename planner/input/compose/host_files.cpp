@@ -100,7 +100,8 @@ void label_content(Conversion& conversion, yaml::YamlField& service, const std::
   for (const std::string& path : paths) {
     if (!hashes.contains(path)) {
       const model::FileReading reading = conversion.read(text::path_from(conversion.spec_folder, path));
-      hashes[path] = reading.text ? text::hash_of(*reading.text) : "";
+      const std::optional<std::string>& content = reading.why.empty() ? reading.text : reading.saved;
+      hashes[path] = content ? text::hash_of(*content) : "";
     }
     all += hashes[path];
   }

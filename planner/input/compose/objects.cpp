@@ -134,7 +134,8 @@ void settle_file(Conversion& conversion, yaml::YamlField& object, const FileKind
       conversion.from_spec(is_added ? text::SourceRange() : file->where, docker::literal_of(file->text));
   const std::string shown = text::path_from(conversion.spec_folder, beside_spec);
   model::FileReading reading = conversion.read(shown);
-  if (is_added && reading.saved) reading.text = reading.saved;  // The file may be of any kind, so each byte counts.
+  // Such a file may be of any kind, so each byte counts.
+  if ((is_added || !reading.why.empty()) && reading.saved) reading.text = reading.saved;
   file->text = docker::escape_dollars(
       beside_spec.starts_with('/') || beside_spec.starts_with("..") ? beside_spec : "./" + beside_spec);
   if (!reading.text)

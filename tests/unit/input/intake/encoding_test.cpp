@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <map>
+#include <set>
 
 #include "tests/support/dumps.hpp"
 #include "tests/support/outcome.hpp"
@@ -106,6 +107,33 @@ TEST_CASE("a config may have any encoding") {
   for (const auto& form : refused_forms("München\nKöln\n")) {
     folder.write("site.conf", form.second);
     CHECK_MESSAGE(run({"stack", spec}).code == 0, form.first);
+  }
+}
+
+TEST_CASE("a .env that docker stack deploy does not read is reported in any encoding") {
+  const TemporaryFolder folder;
+  folder.write("app.yml",
+               "services:\n  db:\n    image: postgres:16\n    volumes: ['${V:-dd}:/var/lib/postgresql/data']\n"
+               "volumes: {dd: {}, ee: {}}\n");
+  const std::string spec = folder.write("cluster.toml", kNodes + "[stack]\ncompose = \"app.yml\"\n");
+  for (const auto& form : refused_forms("# grün\nV=ee\n")) {
+    folder.write(".env", form.second);
+    for (const std::string& file : {spec, folder.file("app.yml")})
+      CHECK_MESSAGE(run({"lint", file}).out.find("[dot-env-unread]") != std::string::npos, form.first, " ", file);
+    CHECK_MESSAGE(run({"stack", spec}).code == 1, form.first);
+  }
+}
+
+TEST_CASE("each byte of a config that is not UTF-8 counts for its name") {
+  const TemporaryFolder folder;
+  folder.write("app.yml", "services:\n  web: {image: 'a:1', configs: [site]}\nconfigs:\n  site: {file: site.bin}\n");
+  const std::string spec = folder.write("cluster.toml", kNodes + "[stack]\ncompose = \"app.yml\"\n");
+  std::set<std::string> stacks;
+  for (const char* content : {"\x80", "\x81", "a\x80", "a\x81", "a\rb", "a\nb"}) {
+    folder.write("site.bin", content);
+    const Outcome outcome = run({"stack", spec});
+    CHECK_MESSAGE(outcome.code == 0, outcome.err);
+    CHECK(stacks.insert(outcome.out).second);
   }
 }
 
