@@ -7,6 +7,7 @@
 
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/text_position.hpp"
+#include "planner/base/text/utf8.hpp"
 
 namespace planner::intake {
 namespace {
@@ -18,6 +19,8 @@ std::string_view wide_encoding(std::string_view bytes) {
   if (bytes.starts_with("\xFF\xFE\0\0"sv) || bytes.starts_with("\0\0\xFE\xFF"sv)) return "UTF-32";
   if (bytes.starts_with("\xFF\xFE") || bytes.starts_with("\xFE\xFF")) return "UTF-16";
   if (bytes.size() < 2 || (bytes[0] == '\0') == (bytes[1] == '\0')) return "";
+  const char first = bytes[0] == '\0' ? bytes[1] : bytes[0];
+  if ((first < ' ' || first > '~') && "\t\n\r\x1B"sv.find(first) == std::string_view::npos) return "";
   return bytes[0] == '\0' ? "UTF-16BE" : "UTF-16LE";  // Without a mark, these can be valid UTF-8.
 }
 
@@ -25,10 +28,17 @@ bool has_only_returns(std::string_view bytes) {
   return bytes.find('\n') == std::string_view::npos && bytes.find('\r') < bytes.size() - 1;
 }
 
+/// Returns true if a part of the bytes is UTF-8 beyond ASCII, which a conversion would damage.
+bool has_multibyte_character(std::string_view bytes) {
+  for (std::size_t at = 0; at < bytes.size(); ++at)
+    if (const text::Utf8Character each = text::character_at(bytes, at); each.is_valid && each.bytes > 1) return true;
+  return false;
+}
+
 /// The file is overwritten and not replaced, so it keeps its permissions.
 std::string converting(std::string_view filter, std::string_view file) {
   if (file == "<stdin>") return fmt::format("pipe it through:\n  {}", filter);
-  return fmt::format("convert it:\n  {0} <{1} >utf8.tmp && cat utf8.tmp >{1} && rm utf8.tmp", filter,
+  return fmt::format("convert it:\n  t=$(mktemp) && {0} <{1} >\"$t\" && cat \"$t\" >{1} && rm \"$t\"", filter,
                      text::shell_word(file));
 }
 
@@ -51,8 +61,11 @@ std::optional<text::Finding> refuse_encoding(std::string_view bytes, std::string
                    "check its name; unpack an archive, and save a spreadsheet as CSV in UTF-8");
   if (invalid) {
     const int line = text::line_of(bytes, *invalid);
-    return refusal("invalid-syntax", fmt::format("line {} has bytes that are not UTF-8", line),
-                   "if it is in Windows-1252 or Latin-1, " + converting("iconv -f WINDOWS-1252 -t UTF-8", file), line);
+    const std::string fix =
+        has_multibyte_character(bytes)
+            ? fmt::format("retype the character in line {}; other parts of the file are UTF-8 already", line)
+            : "if it is in Windows-1252 or Latin-1, " + converting("iconv -f WINDOWS-1252 -t UTF-8", file);
+    return refusal("invalid-syntax", fmt::format("line {} has bytes that are not UTF-8", line), fix, line);
   }
   if (has_only_returns(bytes))
     return refusal("invalid-syntax", "the lines end with CR alone, not with LF or CR LF",

@@ -34,8 +34,8 @@ const std::map<std::string, std::string> kProject{
 
 /// Returns the line of the output that converts a file, or an empty string unless there is exactly one.
 std::string conversion_in(const std::string& output) {
-  const std::size_t end = output.find("rm utf8.tmp");
-  if (end == std::string::npos || end != output.rfind("rm utf8.tmp")) return "";
+  const std::size_t end = output.find("t=$(mktemp)");
+  if (end == std::string::npos || end != output.rfind("t=$(mktemp)")) return "";
   const std::size_t begin = output.rfind('\n', end) + 1;
   return output.substr(begin, output.find('\n', end) - begin);
 }
@@ -134,6 +134,24 @@ TEST_CASE("each byte of a config that is not UTF-8 counts for its name") {
     const Outcome outcome = run({"stack", spec});
     CHECK_MESSAGE(outcome.code == 0, outcome.err);
     CHECK(stacks.insert(outcome.out).second);
+  }
+}
+
+TEST_CASE("a file that is partly UTF-8 gets no command, which would damage that part") {
+  const TemporaryFolder folder;
+  for (const std::string first : {"# grün\n", "\xEF\xBB\xBF# green\n"}) {
+    const Outcome refused = run({"report", folder.write("cluster.toml", first + "# caf\xE9\n")});
+    CHECK(refused.code == 2);
+    CHECK_MESSAGE(refused.err.find("retype the character in line 2") != std::string::npos, refused.err);
+    CHECK(refused.err.find("iconv") == std::string::npos);
+  }
+}
+
+TEST_CASE("a binary file with one zero in its first two bytes is not called UTF-16") {
+  const TemporaryFolder folder;
+  for (const std::string& start : {std::string("\0\1", 2), std::string("\1\0", 2)}) {
+    const Outcome refused = run({"report", folder.write("font.ttf", start + "\x80")});
+    CHECK_MESSAGE(refused.err.find("this is a binary file") != std::string::npos, refused.err);
   }
 }
 
