@@ -16,7 +16,10 @@ ExitCode command(const DnsArguments& arguments, Streams& streams) {
   const std::string file = shown_name(arguments.spec);
   const std::string text = read_text(arguments.spec, streams);
   planner::pipeline::AskedFrom from{arguments.from};
-  if (!arguments.database.empty()) from.country_of = std::bind_front(country_of_address, arguments.database);
+  if (!arguments.database.empty()) {
+    require_database_file(arguments.database);
+    from.country_of = std::bind_front(country_of_address, arguments.database);
+  }
   planner::text::Sources read{{file, text}};
   const planner::pipeline::ResolvedName resolved =
       planner::pipeline::resolve_name(text, file, from, arguments.down, arguments.format, input_files(read).read);

@@ -28,11 +28,17 @@ MMDB_lookup_result_s entry_of_address(const MMDB_s& database, const planner::doc
 
 }  // namespace
 
+void require_database_file(const std::string& path) {
+  std::error_code failed;
+  if (path != "-" && std::filesystem::is_regular_file(path, failed)) return;
+  const char* cause = path == "-" || std::filesystem::exists(path, failed)
+                          ? "must be a regular file, not a folder or a pipe"
+                          : "there is no such file";
+  throw Error(ExitCode::bad_input,
+              fmt::format("--database {}: {}; name one such as GeoLite2-Country.mmdb", path, cause));
+}
+
 std::string country_of_address(const std::string& path, const planner::docker::Subnet& address) {
-  // The library maps the file into memory, and would wait for ever to open a pipe.
-  if (std::error_code failed; !std::filesystem::is_regular_file(path, failed))
-    throw Error(ExitCode::bad_input,
-                fmt::format("--database {}: there is no such file; name one such as GeoLite2-Country.mmdb", path));
   MMDB_s database{};
   const int status = MMDB_open(path.c_str(), MMDB_MODE_MMAP, &database);
   if (status == MMDB_FILE_OPEN_ERROR)

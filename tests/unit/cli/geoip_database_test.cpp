@@ -1,6 +1,7 @@
 #include "cli/files/geoip_database.hpp"
 
 #include <doctest/doctest.h>
+#include <sys/stat.h>
 
 #include <array>
 
@@ -43,7 +44,11 @@ TEST_CASE("a file that is missing or is no database is refused") {
     CHECK(outcome.code == 2);
     CHECK(outcome.err.find("wrong.mmdb: is not a database in MaxMind's format") != std::string::npos);
   }
-  CHECK(resolve("20.0.0.1", folder.file("absent.mmdb")).err.find("there is no such file") != std::string::npos);
+  for (const char* from : {"20.0.0.1", "FR"})
+    CHECK(resolve(from, folder.file("absent.mmdb")).err.find("there is no such file") != std::string::npos);
+  REQUIRE(mkfifo(folder.file("pipe").c_str(), 0600) == 0);
+  for (const std::string& path : {folder.path.string(), folder.file("pipe"), std::string("-")})
+    CHECK_MESSAGE(resolve("20.0.0.1", path).err.find("must be a regular file") != std::string::npos, path);
 }
 
 TEST_CASE("a damaged database is refused, or gives no other text than one that it holds") {
