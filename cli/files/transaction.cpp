@@ -34,6 +34,16 @@ void refuse_read_only(const std::string& path, const struct stat& info) {
   if ((info.st_mode & (S_IWUSR | S_IWGRP | S_IWOTH)) == 0)
     throw Error(ExitCode::machine,
                 fmt::format("{}: is read-only and was not changed; chmod u+w allows it to be written", path));
+  if (faccessat(AT_FDCWD, path.c_str(), W_OK, AT_EACCESS) != 0) fail(path, "cannot be written");
+}
+
+/// Users may give a file only to their own groups. In another group, other people would have the group's permissions.
+void refuse_other_group(const std::string& path, const struct stat& old, const struct stat& fresh) {
+  if (fresh.st_gid != old.st_gid && (old.st_mode & S_IRWXG) >> 3 != (old.st_mode & S_IRWXO))
+    throw Error(ExitCode::machine,
+                fmt::format("{}: would lose its group {}, which has its own permissions; run this as a member of that "
+                            "group. Nothing was written",
+                            path, old.st_gid));
 }
 
 }  // namespace
@@ -142,6 +152,8 @@ void Transaction::write(const FileWrite& file) {
   Step step = user_step(place, std::string(old ? kReplacedFile : kCreatedFile) + line_for_path(folder_, place));
   step.shown = file.path;
   stage(std::move(step), file.content, file.use, file.before);
+  if (const std::optional<struct stat>& fresh = steps_.back().fresh; file.before && old && fresh)
+    refuse_other_group(file.path, *old, *fresh);
 }
 
 void Transaction::apply(Step& step) {

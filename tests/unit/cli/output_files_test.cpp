@@ -276,6 +276,34 @@ TEST_CASE("a file that root replaces keeps its owner") {
   CHECK(look_at(file).value().st_gid == 5678);
 }
 
+TEST_CASE("a file is not rewritten if the user may not write it, or if its group would lose permissions") {
+  if (geteuid() != 0) {
+    MESSAGE("not tried: only root can act as another user");
+    return;
+  }
+  const auto refusal = [](uid_t owner, mode_t mode) {
+    const TemporaryFolder folder;
+    const std::string file = folder.write("spec.toml", "old\n");
+    fs::permissions(folder.path, fs::perms::all);
+    REQUIRE(chown(file.c_str(), owner, 5678) == 0);
+    REQUIRE(chmod(file.c_str(), mode) == 0);
+    std::string message;
+    REQUIRE(seteuid(1234) == 0);
+    try {
+      rewrite_file(file, "old\n", "new\n");
+    } catch (const Error& error) {
+      message = error.what();
+    }
+    REQUIRE(seteuid(0) == 0);
+    CHECK(read_file(file) == (message.empty() ? "new\n" : "old\n"));
+    CHECK(listing(folder.path) == std::vector<std::string>{"spec.toml"});
+    return message;
+  };
+  CHECK(refusal(1235, 0644).ends_with("spec.toml: cannot be written: Permission denied"));
+  CHECK(refusal(1234, 0640).find("would lose its group 5678") != std::string::npos);
+  CHECK(refusal(1234, 0644).empty());
+}
+
 TEST_CASE("the output of a command creates no folder") {
   const TemporaryFolder folder;
   CHECK_THROWS_AS(write_output(folder.file("missing/out.svg"), "new\n"), Error);
