@@ -100,6 +100,7 @@ struct Reading {
       if (!sources.contains(name)) keep(name, open_input(path, streams.in));
       names.push_back(name);
     } catch (const Error& error) {  // go on with the other files
+      if (error.exit_code == ExitCode::machine) throw;
       if (&names == &input.found) return unreadable_found.push_back({path, error.what()});
       complain(error);
     }

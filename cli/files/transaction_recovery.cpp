@@ -1,5 +1,6 @@
 // Undoes what an interrupted transaction left. A line of its list has the hash, the inode and the time of a new file,
 // and its name.
+#include <fcntl.h>
 #include <fmt/format.h>
 #include <unistd.h>
 
@@ -36,10 +37,18 @@ std::vector<std::string> lines_of_journal(std::string_view text) {
   return lines;
 }
 
-/// In a folder such as /tmp, anybody can make a journal and knows the inodes of our files.
-bool has_trusted_journal(const fs::path& folder) {
-  const std::optional<struct stat> journal = look_at(folder / kJournalFolder), around = look_at(folder);
-  return journal && around && (journal->st_uid == geteuid() || journal->st_uid == around->st_uid);
+/// In a folder such as /tmp, anybody can make a journal and knows the inodes of our files. So only our own journal is
+/// trusted, and that of the folder's owner, which root can read.
+void refuse_foreign_journal(const fs::path& folder) {
+  const fs::path path = folder / kJournalFolder;
+  const std::optional<struct stat> journal = look_at(path), around = look_at(folder);
+  if (!journal || journal->st_uid == geteuid()) return;
+  if (around && journal->st_uid == around->st_uid && faccessat(AT_FDCWD, path.c_str(), R_OK | W_OK, AT_EACCESS) == 0)
+    return;
+  throw Error(ExitCode::machine,
+              fmt::format("{}: a run of the user with ID {} was interrupted, and its old files are here. That user "
+                          "must run the command again. Nothing was written",
+                          path.string(), journal->st_uid));
 }
 
 void remove_journal(const fs::path& journal) {
@@ -62,6 +71,7 @@ void Transaction::gather(const fs::path& folder, Folders& group) {
         ExitCode::machine,
         fmt::format("{}: is a file or a link, not a folder; move it away. Nothing was written", journal.string()));
   lock(folder);
+  refuse_foreign_journal(folder);
   for (const std::string& line : lines_of_journal(content_of(journal / kJournalOthers).value_or("")))
     gather(real_path_of(path_in_line(folder, line)), group);
 }
@@ -69,18 +79,20 @@ void Transaction::gather(const fs::path& folder, Folders& group) {
 void Transaction::recover(const fs::path& folder) {
   Folders group;
   gather(real_path_of(folder), group);
-  for (const fs::path& each : group) {
-    const std::string list = each / kJournalFolder / kJournalList;
-    const std::optional<std::string> content = content_of(list);
-    if (!content) continue;
-    read_list(each, *content, group);
+  Folders listing;  // Any list may stop the run, so all are read before anything is undone.
+  for (const fs::path& each : group)
+    if (const std::optional<std::string> list = content_of(each / kJournalFolder / kJournalList)) {
+      read_list(each, *list, group);
+      listing.insert(each);
+    }
+  for (const fs::path& each : listing) {
     recovered_ = true;
-    if (!undo_all(list))
+    if (!undo_all(each / kJournalFolder / kJournalList))
       fail(each, fmt::format("has old and new files, since an earlier run was interrupted, and the old files in {} "
                              "cannot be put back",
                              kJournalFolder));
-    steps_.clear();
   }
+  steps_.clear();
   for (const fs::path& each : group) remove_journal(each / kJournalFolder);
 }
 
@@ -115,7 +127,15 @@ void Transaction::read_list(const fs::path& folder, std::string_view list, const
 void Transaction::read_user_step(const fs::path& folder, const std::string& name, const struct stat& listed,
                                  std::string_view hash, const Folders& group) {
   const fs::path place = path_in_line(folder, name.substr(name.find(':') + 1));
-  if (!group.contains(place.parent_path()) || !has_trusted_journal(place.parent_path())) return;
+  const fs::path journal = place.parent_path() / kJournalFolder;
+  if (!look_at(journal)) return;
+  if (!group.contains(place.parent_path()))
+    throw Error(ExitCode::machine,
+                fmt::format("{0}: cannot be put back after an interrupted run, because {1} is not linked with {2}. "
+                            "Check the files that {2}/{3} names, whose other versions are in {4} beside them. Then "
+                            "remove {2}. Nothing was written",
+                            place.string(), journal.string(), (folder / kJournalFolder).string(), kJournalList,
+                            kJournalFolder));
   Step step = user_step(place, name);
   const bool is_in_journal = look_at(step.staged) || look_at(step.spare);
   if (!is_in_journal && name.starts_with(kReplacedFile)) return;  // There is no old file to put back.

@@ -673,6 +673,33 @@ TEST_CASE("an interrupted change is not undone if one of its files was edited si
   CHECK_FALSE(fs::exists(folder.path / "sub/.swarmplan-journal"));
 }
 
+TEST_CASE("the journal of another user stays, and nothing is undone") {
+  if (geteuid() != 0) {
+    MESSAGE("not tried: only root can act as another user");
+    return;
+  }
+  const Folder folder;
+  interrupt_several_files(folder.path);
+  fs::permissions(folder.path, fs::perms::all);
+  REQUIRE(chown((folder.path / "sub/.swarmplan-journal").c_str(), 1234, 1234) == 0);
+  const Tree left = tree_of(folder.path);
+  CHECK_THROWS_WITH(undo_before_reading(folder.path / "first.yml"), doctest::Contains("user with ID 1234"));
+  CHECK(run_in(folder.path, {"lint", "--fix", "first.yml"}) == 3);
+  REQUIRE(seteuid(1235) == 0);
+  CHECK_THROWS_WITH(undo_before_reading(folder.path / "first.yml"), doctest::Contains("user with ID 0"));
+  REQUIRE(seteuid(0) == 0);
+  CHECK(tree_of(folder.path) == left);
+}
+
+TEST_CASE("nothing is undone if the list names a file whose journal is not linked with it") {
+  const Folder folder;
+  interrupt_several_files(folder.path);
+  REQUIRE(fs::remove(folder.path / ".swarmplan-journal/.others"));
+  const Tree left = tree_of(folder.path);
+  CHECK_THROWS_WITH(undo_before_reading(folder.path / "first.yml"), doctest::Contains("is not linked with"));
+  CHECK(tree_of(folder.path) == left);
+}
+
 TEST_CASE("a file stays if its old text was deleted from the journal") {
   const Folder folder;
   interrupt_several_files(folder.path);
