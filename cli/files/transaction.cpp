@@ -108,12 +108,13 @@ Transaction::Step Transaction::user_step(const fs::path& place, std::string name
 
 void Transaction::open_journal(const fs::path& folder, const Folders& others) {
   const fs::path path = folder / kJournalFolder;
-  Journal journal{path, path / kJournalOthers};
+  Journal journal{path, path / kJournalOthers, path / ".gitignore"};
   if (mkdir(journal.path.c_str(), 0700) != 0) fail(folder, "cannot be written into");
   journals_.push_back(std::move(journal));
   std::string lines;
   for (const fs::path& other : others) lines += line_for_path(folder, other) + "\n";
   if (!lines.empty()) put(journals_.back().others, lines, {}, std::nullopt, folder.string());
+  put(journals_.back().gitignore, "*\n", {}, std::nullopt, folder.string());
 }
 
 void Transaction::open_journals() {
@@ -191,6 +192,7 @@ void Transaction::clear_journal() noexcept {
     unlink(step.spare.c_str());
   }
   for (auto journal = journals_.rbegin(); journal != journals_.rend(); ++journal) {
+    unlink(journal->gitignore.c_str());
     unlink(journal->others.c_str());
     rmdir(journal->path.c_str());
   }

@@ -78,6 +78,7 @@ class Transaction {
   struct Journal {
     std::string path;
     std::string others;
+    std::string gitignore;  // so that git neither commits nor cleans the old files
   };
 
   void lock(const std::filesystem::path& folder);

@@ -51,6 +51,12 @@ void refuse_foreign_journal(const fs::path& folder) {
                           path.string(), journal->st_uid));
 }
 
+/// Returns true if the user has put the old text back, for example with git.
+bool has_old_text(const std::string& place, const std::string& kept) {
+  const std::optional<std::string> content = content_of(place);
+  return content && content == content_of(kept);
+}
+
 void remove_journal(const fs::path& journal) {
   std::error_code failed;
   for (fs::directory_iterator entry(journal, failed), end; !failed && entry != end; entry.increment(failed))
@@ -142,7 +148,7 @@ void Transaction::read_user_step(const fs::path& folder, const std::string& name
   step.fresh = found_again(step, listed, hash);
   if (step.fresh->st_ino != 0 && same_file(*step.fresh, listed))
     steps_.push_back(std::move(step));
-  else if (is_in_journal)
+  else if (is_in_journal && !has_old_text(step.place, look_at(step.spare) ? step.spare : step.staged))
     throw Error(ExitCode::machine,
                 fmt::format("{0}: was edited or copied after a run was interrupted while writing it. Check the files "
                             "that {1}/{2} names, whose other versions are in {3} beside them. Then remove {1}. Nothing "

@@ -700,6 +700,16 @@ TEST_CASE("nothing is undone if the list names a file whose journal is not linke
   CHECK(tree_of(folder.path) == left);
 }
 
+TEST_CASE("git ignores a journal, and a file that has its old text again does not stop the undoing") {
+  const Folder folder;
+  interrupt_several_files(folder.path);
+  CHECK(text_of(folder.path / "sub/.swarmplan-journal/.gitignore") == "*\n");
+  fs::remove(folder.path / "first.yml");
+  write(folder.path / "first.yml", "the old text\n");
+  undo_before_reading(folder.path / "first.yml");
+  CHECK(without_empty_folders(tree_of(folder.path)) == states_of(several_files()).before);
+}
+
 TEST_CASE("a file stays if its old text was deleted from the journal") {
   const Folder folder;
   interrupt_several_files(folder.path);
