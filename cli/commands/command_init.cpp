@@ -356,7 +356,9 @@ ExitCode init_recipe(const InitArguments& arguments, Streams& streams) {
   const std::string folder =
       arguments.path.empty() ? planner::stackfile::default_folder(*planner::stackfile::find_recipe(arguments.recipe))
                              : arguments.path;
-  undo_interrupted_write(std::filesystem::path(folder) / ordered.written.files.front().first, streams);
+  std::vector<std::string> paths;
+  for (const auto& file : ordered.written.files) paths.push_back(std::filesystem::path(folder) / file.first);
+  undo_interrupted_output(paths, streams);
   write_changed_files(new_files_of(ordered.written, folder));
   tell_next_steps(ordered, folder, streams);
   tell_demands(arguments, ordered.written, streams);

@@ -181,7 +181,9 @@ struct Reading {
       return complain(error);
     }
     folders.push_back(path);
-    const FilesInFolder found = find_files(path);
+    FilesInFolder found = find_files(path);
+    const auto undo = [&](const std::string& file) { return undo_interrupted_write(file, streams); };
+    if (rewrites && std::ranges::count_if(found.files, undo) > 0) found = find_files(path);  // New files are gone.
     input.unread.insert(input.unread.end(), found.beside.begin(), found.beside.end());
     for (const SkippedPath& file : found.unreadable)
       unreadable_found.push_back({file.path, Message("{}: {}", file.path, file.why).text()});

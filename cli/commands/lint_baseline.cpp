@@ -35,7 +35,7 @@ void write_baseline(const std::string& file, const std::vector<planner::text::Fi
     if (!errors.empty()) report_invalid(errors, run.sources, streams);
     return tell(streams, "{}: not written, because not every file could be judged\n", file);
   }
-  undo_interrupted_write(file, streams);
+  undo_interrupted_output({&file, 1}, streams);
   std::error_code failed;
   if (fs::is_regular_file(file, failed) &&
       planner::lint::wrong_line(open_input(file, streams.in).text) != 0)

@@ -200,6 +200,7 @@ Written write_artifacts(const std::string& directory, std::span<const planner::m
                         const std::string& spec) {
   const fs::path target(directory);
   Transaction transaction(target);
+  transaction.refuse_stale_input({});
   const Manifest before = manifest_in(target);
   refuse_folders(target, artifacts);
   if (!force) refuse_other_plan(target, before, spec);

@@ -50,6 +50,10 @@ class Transaction {
   /// Whether an interrupted change was undone.
   bool recovered() const { return recovered_; }
 
+  /// For a caller that has read its input already. Throws Error with exit code 3 if the undone change had other files
+  /// of the user than `outputs`, which are real paths: the input may have been half changed.
+  void refuse_stale_input(const std::set<std::filesystem::path>& outputs) const;
+
   /// Puts a file of a plan into the first folder. `before`: the content that it replaces; if the file has another one
   /// by then, `commit` throws. With nullopt any content is replaced.
   void write(const std::string& name, std::string_view content, const Use& use,
@@ -105,6 +109,7 @@ class Transaction {
   std::vector<std::string> made_;  // folders that this run created, outermost first
   std::vector<Journal> journals_;
   std::vector<Step> steps_;
+  std::set<std::filesystem::path> undone_;           // files of the user
   std::map<std::filesystem::path, OpenFile> locks_;  // by real path
   bool listed_ = false;
   bool committed_ = false;

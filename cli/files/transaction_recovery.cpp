@@ -102,6 +102,14 @@ void Transaction::recover(const fs::path& folder) {
   for (const fs::path& each : group) remove_journal(each / kJournalFolder);
 }
 
+void Transaction::refuse_stale_input(const std::set<fs::path>& outputs) const {
+  if (!std::ranges::includes(outputs, undone_))
+    throw Error(ExitCode::machine,
+                fmt::format("{}: an earlier run was interrupted, and its changes were undone after this run had read "
+                            "its input. Run the command again. Nothing was written",
+                            folder_.string()));
+}
+
 void Transaction::read_list(const fs::path& folder, std::string_view list, const Folders& group) {
   for (const std::string& line : lines_of_journal(list)) {
     std::array<char, 41> hash{};
@@ -146,14 +154,16 @@ void Transaction::read_user_step(const fs::path& folder, const std::string& name
   const bool is_in_journal = look_at(step.staged) || look_at(step.spare);
   if (!is_in_journal && name.starts_with(kReplacedFile)) return;  // There is no old file to put back.
   step.fresh = found_again(step, listed, hash);
-  if (step.fresh->st_ino != 0 && same_file(*step.fresh, listed))
+  if (step.fresh->st_ino != 0 && same_file(*step.fresh, listed)) {
+    undone_.insert(place);
     steps_.push_back(std::move(step));
-  else if (is_in_journal && !has_old_text(step.place, look_at(step.spare) ? step.spare : step.staged))
+  } else if (is_in_journal && !has_old_text(step.place, look_at(step.spare) ? step.spare : step.staged)) {
     throw Error(ExitCode::machine,
                 fmt::format("{0}: was edited or copied after a run was interrupted while writing it. Check the files "
                             "that {1}/{2} names, whose other versions are in {3} beside them. Then remove {1}. Nothing "
                             "was written",
                             step.place, (folder / kJournalFolder).string(), kJournalList, kJournalFolder));
+  }
 }
 
 /// The new file of an interrupted run; in a copy of the folder it has another inode and time. Anybody can write a list,

@@ -16,7 +16,11 @@ void write_files(std::span<const FileWrite> files);
 void write_file(const FileWrite& file, Streams& streams);
 
 /// Puts the old files back if a run was interrupted while it wrote into the folder of this file, and says so. Call it
-/// before reading a file that is to be rewritten.
-void undo_interrupted_write(const std::string& path, Streams& streams);
+/// before reading a file that is to be rewritten. Returns true if there was such a run.
+bool undo_interrupted_write(const std::string& path, Streams& streams);
+
+/// The same for a command that has read its input, and is about to write these files into one folder. Throws if the
+/// interrupted run has changed other files, because the input may have been among them.
+void undo_interrupted_output(std::span<const std::string> paths, Streams& streams);
 
 }  // namespace cli

@@ -500,6 +500,21 @@ void interrupt_several_files(const fs::path& root) {
   }
 }
 
+/// Ends `report --fix` after it has replaced the stack file.
+void interrupt_fix(const fs::path& root) {
+  const Scene scene = commands().front();
+  deadly = rename_it;
+  for (long k = 1;; ++k) {
+    scene.prepare(root);
+    const std::string old = text_of(root / "app/compose.yml");
+    REQUIRE(ends_at_call(scene, root, k));
+    if (text_of(root / "app/compose.yml") != old) break;
+    fs::remove_all(root);
+    fs::create_directory(root);
+  }
+  deadly = ~unsigned{allocate};
+}
+
 constexpr unsigned kCalls = look | read_it | make | write_it | rename_it;
 
 }  // namespace
@@ -708,6 +723,28 @@ TEST_CASE("git ignores a journal, and a file that has its old text again does no
   write(folder.path / "first.yml", "the old text\n");
   undo_before_reading(folder.path / "first.yml");
   CHECK(without_empty_folders(tree_of(folder.path)) == states_of(several_files()).before);
+}
+
+TEST_CASE("a command writes nothing if it undoes an interrupted --fix after it has read its input") {
+  const Tree before = states_of(commands().front()).before;
+  const std::vector<std::vector<std::string>> writers{
+      {"diagram", "-o", "cluster.svg"}, {"lint", "--write-baseline", "known.txt"}, {"plan", "-o", "app"}};
+  for (const std::vector<std::string>& command : writers) {
+    CAPTURE(command.front());
+    const Folder folder;
+    interrupt_fix(folder.path);
+    CHECK(run_in(folder.path, command) == 3);
+    CHECK(without_empty_folders(tree_of(folder.path)) == before);
+    CHECK(run_in(folder.path, command) == 0);
+  }
+}
+
+TEST_CASE("lint --fix of a folder does not miss the new files of an interrupted --fix") {
+  const Folder untouched, folder;
+  commands().front().prepare(untouched.path);
+  interrupt_fix(folder.path);
+  CHECK(run_in(folder.path, {"lint", "--fix", "."}) == run_in(untouched.path, {"lint", "--fix", "."}));
+  CHECK(without_empty_folders(tree_of(folder.path)) == tree_of(untouched.path));
 }
 
 TEST_CASE("a file stays if its old text was deleted from the journal") {
