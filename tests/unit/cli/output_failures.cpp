@@ -500,18 +500,12 @@ void interrupt_several_files(const fs::path& root) {
   }
 }
 
-/// Ends `report --fix` after it has replaced the stack file.
+/// Ends `report --fix` after it has replaced its files, and before it has removed its list.
 void interrupt_fix(const fs::path& root) {
   const Scene scene = commands().front();
-  deadly = rename_it;
-  for (long k = 1;; ++k) {
-    scene.prepare(root);
-    const std::string old = text_of(root / "app/compose.yml");
-    REQUIRE(ends_at_call(scene, root, k));
-    if (text_of(root / "app/compose.yml") != old) break;
-    fs::remove_all(root);
-    fs::create_directory(root);
-  }
+  deadly = remove_it;
+  scene.prepare(root);
+  REQUIRE(ends_at_call(scene, root, 1));
   deadly = ~unsigned{allocate};
 }
 
