@@ -31,6 +31,13 @@ MOVERS = """() => {
   const alone = buttons.filter((button) => [moves(button), moves(button)].includes(true));
   return [...alone, ...buttons.toReversed().filter(moves)].map((button) => button.dataset.ref);
 }"""
+CUT_VERDICTS = """() => [...document.querySelectorAll("button[data-ref]")].filter((button) => {
+  const verdict = document.querySelector("#verdict");
+  button.click();
+  const cut = verdict.scrollHeight > verdict.clientHeight;
+  button.click();
+  return cut;
+}).map((button) => button.dataset.ref)"""
 CENTRE = """(selector) => {
   const { x, y, width, height } = document.querySelector(selector).getBoundingClientRect();
   return [x + width / 2, y + height / 2];
@@ -66,6 +73,13 @@ class Page(unittest.TestCase):
                 with self.subTest(layout=layout.name, size=size):
                     self.open(size, layout)
                     self.assertEqual(self.browser.evaluate(MOVERS), [])
+
+    def test_the_banner_shows_the_whole_verdict_of_one_loss(self):
+        for layout in LAYOUTS:
+            for size in DESKTOP, TABLET, PHONE, (320, 568):
+                with self.subTest(layout=layout.name, size=size):
+                    self.open(size, layout)
+                    self.assertEqual(self.browser.evaluate(CUT_VERDICTS), [])
 
     def test_a_second_click_on_the_same_spot_restores_the_node(self):
         node = '[data-ref="db-1"]'
