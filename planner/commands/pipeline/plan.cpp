@@ -79,12 +79,14 @@ std::vector<text::Finding> errors_of_plan(std::string_view text, std::string_vie
 
 constexpr std::string_view kGitAttributes = ".gitattributes";
 
-void add_stack_files(const report::Report& report, const model::InputFiles& inputs,
-                     std::vector<model::Artifact>& artifacts) {
+std::vector<model::Artifact> stack_files_of(const report::Report& report, const model::InputFiles& inputs) {
+  std::vector<model::Artifact> artifacts;
+  if (report.facts.cluster.control != model::Control::centralized) return artifacts;
   const deployment::DeployRecord record = record_deploy(report, inputs.read, artifacts);
   artifacts.push_back(
       {std::string(scripts::kDeployScript), scripts::emit_deploy_script(report, inputs.env_files), true});
   artifacts.push_back({std::string(deployment::kRecordFile), scripts::emit_record_json(report.facts.cluster, record)});
+  return artifacts;
 }
 
 /// The folder may have the user's own files too, so each file is named.
@@ -102,11 +104,13 @@ model::Artifact git_attributes(const std::vector<model::Artifact>& artifacts) {
 void add_artifacts(const report::Report& report, const model::InputFiles& inputs, Planned& planned) {
   const model::Cluster& cluster = report.facts.cluster;
   std::vector<model::Artifact>& artifacts = planned.artifacts;
+  // These need the most memory for a while, which the reports can then reuse.
+  std::vector<model::Artifact> stack_files = stack_files_of(report, inputs);
   for (const emit::Emitter& emitter : emit::all_emitters()) {
     if (emitter.file.empty() || !fits(emitter, cluster.control)) continue;
     if (emitter.missing != nullptr && !emitter.missing(cluster).empty()) continue;
     if (emitter.name == "stack-yaml")
-      add_stack_files(report, inputs, artifacts);
+      std::ranges::move(stack_files, std::back_inserter(artifacts));
     else if (emitter.needs == emit::Needs::stack && emitter.file.ends_with(".yml"))
       artifacts.push_back(file_of_services(std::string(emitter.file), emitter.emit(report)));
     else

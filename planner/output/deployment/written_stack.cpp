@@ -115,7 +115,8 @@ class StackWriter {
 }  // namespace
 
 WrittenStack written_stack(const rules::Facts& facts) {
-  return StackWriter(facts.cluster, false).write(stack_with_variables(facts).tree);
+  yaml::YamlValue tree = stack_with_variables(facts).tree;  // This frees the services before the writing.
+  return StackWriter(facts.cluster, false).write(std::move(tree));
 }
 
 WrittenStack written_for_hosts(const model::Cluster& cluster, yaml::YamlValue open) {
