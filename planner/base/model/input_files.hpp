@@ -13,8 +13,8 @@
 
 namespace planner::model {
 
-/// A config may have any content, so a file that is not UTF-8 has a `text` too. Its `why` and `fix` are set, and code
-/// that takes values from the text must report them.
+/// A config may have any content, so a file that is not UTF-8 has a `text` too: its ASCII characters, for a search. Its
+/// `why` and `fix` are set, and code that takes values from the text must report them.
 struct FileReading {
   std::optional<std::string> text;
   std::string why;                        // why there is no text: "there is no such file"

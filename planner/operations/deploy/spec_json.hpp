@@ -22,7 +22,6 @@ using SpecPath = std::vector<std::string>;
 
 inline constexpr std::string_view kImagePath = "TaskTemplate/ContainerSpec/Image";
 inline constexpr std::string_view kMountsPath = "TaskTemplate/ContainerSpec/Mounts";
-inline constexpr std::string_view kPlacementPath = "TaskTemplate/Placement";
 inline constexpr std::string_view kPlatformsPath = "TaskTemplate/Placement/Platforms";
 
 /// Returns null if the text is not JSON, or is nested deeper than any answer of an engine.

@@ -118,14 +118,14 @@ class Plans(InFolder):
     def test_git_knows_the_generated_files(self):
         Path("cluster.toml").write_text(THREE)
         os.mkdir("plan")
-        for name in ("deploy.sh", "mine.json"):
+        for name in ("mine.sh", "mine.json"):
             Path("plan", name).write_text("mine\n")
         swarmplan("plan")
         run("git", "init")
         for attribute in ("linguist-generated", "gitlab-generated"):
             lines = run("git", "check-attr", attribute, *os.listdir("plan"), cwd="plan").stdout.splitlines()
             self.assertCountEqual([line.split(":")[0] for line in lines if line.endswith(": set")],
-                                  ["bootstrap.sh", "labels.sh", "report.html", "report.json", "deploy.json",
+                                  ["bootstrap.sh", "deploy.sh", "labels.sh", "report.html", "report.json", "deploy.json",
                                    "machines.auto.tfvars.json"])
 
     def test_only_a_swarm_needs_its_ports(self):
