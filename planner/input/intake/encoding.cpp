@@ -35,11 +35,16 @@ bool has_multibyte_character(std::string_view bytes) {
   return false;
 }
 
+// Several findings may print the conversion of one file, and a second one would damage it. So these tests come first.
+constexpr std::string_view kHasZeros = R"(! tr -d '\0' <{0} | cmp -s - {0} && )";
+constexpr std::string_view kIsNotUtf8 = "! iconv -f UTF-8 -t UTF-8 <{0} >/dev/null 2>&1 && ";
+
 /// The file is overwritten and not replaced, so it keeps its permissions.
-std::string converting(std::string_view filter, std::string_view file) {
+std::string converting(std::string_view test, std::string_view filter, std::string_view file) {
   if (file == "<stdin>") return fmt::format("pipe it through:\n  {}", filter);
-  return fmt::format("convert it:\n  t=$(mktemp) && {0} <{1} >\"$t\" && cat \"$t\" >{1} && rm \"$t\"", filter,
-                     text::shell_word(file));
+  const std::string word = text::shell_word(file);
+  return fmt::format("convert it:\n  {0}t=$(mktemp) && {1} <{2} >\"$t\" && cat \"$t\" >{2} && rm \"$t\"",
+                     fmt::format(fmt::runtime(test), word), filter, word);
 }
 
 }  // namespace
@@ -54,7 +59,7 @@ std::optional<text::Finding> refuse_encoding(std::string_view bytes, std::string
   };
   if (const std::string_view wide = wide_encoding(bytes); !wide.empty())
     return refusal("invalid-syntax", fmt::format("this is {}, not UTF-8", wide),
-                   converting(fmt::format("iconv -f {} -t UTF-8", wide), file));
+                   converting(kHasZeros, fmt::format("iconv -f {} -t UTF-8", wide), file));
   const std::optional<std::size_t> invalid = text::first_byte_not_utf8(bytes);
   if (invalid && bytes.find('\0') != std::string_view::npos)
     return refusal("unknown-file", "this is a binary file, not text",
@@ -64,12 +69,12 @@ std::optional<text::Finding> refuse_encoding(std::string_view bytes, std::string
     const std::string fix =
         has_multibyte_character(bytes)
             ? fmt::format("retype the character in line {}; other parts of the file are UTF-8 already", line)
-            : "if it is in Windows-1252 or Latin-1, " + converting("iconv -f WINDOWS-1252 -t UTF-8", file);
+            : "if it is in Windows-1252 or Latin-1, " + converting(kIsNotUtf8, "iconv -f WINDOWS-1252 -t UTF-8", file);
     return refusal("invalid-syntax", fmt::format("line {} has bytes that are not UTF-8", line), fix, line);
   }
   if (has_only_returns(bytes))
     return refusal("invalid-syntax", "the lines end with CR alone, not with LF or CR LF",
-                   converting(R"(tr '\r' '\n')", file));
+                   converting("", R"(tr '\r' '\n')", file));
   return std::nullopt;
 }
 

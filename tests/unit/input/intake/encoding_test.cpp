@@ -8,6 +8,7 @@
 
 #include "tests/support/dumps.hpp"
 #include "tests/support/outcome.hpp"
+#include "tests/support/repository.hpp"
 #include "tests/support/saved_forms.hpp"
 
 namespace cli::test::encoding_test {
@@ -57,6 +58,9 @@ void check_conversion(const std::string& file, const std::vector<std::string>& c
     CHECK(!conversion.empty());
     CHECK(std::system(conversion.c_str()) == 0);
     CHECK(run(command).out == usual.out);
+    const std::string once = planner::test::read_file(file);
+    CHECK(std::system(conversion.c_str()) >= 0);
+    CHECK(planner::test::read_file(file) == once);
     CHECK(std::filesystem::status(file).permissions() == std::filesystem::perms(0600));
   }
 }
