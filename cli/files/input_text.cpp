@@ -7,6 +7,7 @@
 #include "cli/console/colours.hpp"
 #include "cli/console/error.hpp"
 #include "cli/files/input.hpp"
+#include "planner/base/text/sources.hpp"
 #include "planner/input/intake/encoding.hpp"
 #include "planner/input/intake/large_dump.hpp"
 #include "planner/input/live/dump_files.hpp"

@@ -1,5 +1,6 @@
 #pragma once
-// The names in the journal of a transaction, which cli/files/transaction.hpp describes. A later release must still read them.
+// The names in the journal of a transaction, which cli/files/transaction.hpp describes. A later release must still
+// read them.
 #include <algorithm>
 #include <filesystem>
 #include <string>

@@ -125,8 +125,8 @@ class Plans(InFolder):
         for attribute in ("linguist-generated", "gitlab-generated"):
             lines = run("git", "check-attr", attribute, *os.listdir("plan"), cwd="plan").stdout.splitlines()
             self.assertCountEqual([line.split(":")[0] for line in lines if line.endswith(": set")],
-                                  ["bootstrap.sh", "deploy.sh", "labels.sh", "report.html", "report.json", "deploy.json",
-                                   "machines.auto.tfvars.json"])
+                                  ["bootstrap.sh", "deploy.sh", "labels.sh", "report.html", "report.json",
+                                   "deploy.json", "machines.auto.tfvars.json"])
 
     def test_only_a_swarm_needs_its_ports(self):
         for spec, has_swarm in [(THREE, True), ("[fra.a]\nloadbalancers = 1\nservices = 2\n", False)]:
