@@ -73,6 +73,10 @@ bool is_table(const Statements& lines) {
 
 std::optional<Content> text_content(std::string_view text, const Statements& lines) {
   const std::string_view first = lines[0];
+  if (!opens_section(first) && !is_assignment(first) && !has_line_with(text, "services:") &&
+      has_line_with(text, "apiVersion:") && has_line_with(text, "kind:"))
+    return Content{"a Kubernetes manifest",
+                   "swarmplan is for Docker Swarm: swarmplan lint checks stack files and compose files"};
   if (first.starts_with('"') && has_any(first, {"\":"}) && has_any(text, {"\"Spec\""}))
     return Content{"JSON whose beginning is cut off", "write the output to a file: swarmplan snapshot >swarm.json"};
   if (is_env_file(lines))

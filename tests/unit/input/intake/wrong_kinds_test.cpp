@@ -20,6 +20,15 @@ struct Files {
   std::string nodes = folder.write("n.json", planner::test::dump_of({{"m", true}}));
 };
 
+TEST_CASE_FIXTURE(Files, "a Kubernetes manifest is named, and not taken for a stack file with a typo") {
+  folder.write("pod.yml", "apiVersion: v1\nkind: Pod\n");
+  for (const char* command : {"lint", "report", "plan"}) {
+    const Outcome outcome = run({command, "pod.yml"});
+    CHECK_MESSAGE(contains(outcome.out + outcome.err, "this is a Kubernetes manifest"), command);
+    CHECK(outcome.code == (command == std::string("lint") ? 1 : 2));
+  }
+}
+
 TEST_CASE_FIXTURE(Files, "every command calls a file of another kind by its kind") {
   const std::vector<std::array<std::string, 3>> others{
       {"p.csv", "host;zone\nm;a\n", "a table (CSV)"},
