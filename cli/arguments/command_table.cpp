@@ -162,8 +162,9 @@ void add_plan(Options& options, Arguments& arguments) {
   options.push_back({"-o,--out", &plan.directory, "DIR", "Directory for the files", {.preset = plan.directory}});
   options.push_back({"--force", &plan.force, "",
                      "Overwrite files that you edited or that swarmplan did not write, and the plan of another spec"});
-  options.push_back(
-      {"--diff", &plan.diff, "", "Print every change and a unified diff; with --check, write nothing"});
+  options.push_back({"--diff", &plan.diff, "",
+                     "Write the plan, and print every change and a unified diff. Unlike the --diff of report and lint, "
+                     "this writes files: add --check to write nothing"});
   options.push_back(
       {"--check", &plan.check, "", "Write nothing; exit with 1 if a file in the directory is not up to date"});
   options.push_back({"-q,--quiet", &plan.quiet, "", kOnlyResult, {.excludes = "--diff"}});

@@ -11,6 +11,7 @@
 #include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/application/part_outcome.hpp"
 #include "planner/base/docker/heartbeat.hpp"
+#include "planner/base/text/wording.hpp"
 
 namespace planner::application {
 namespace {
@@ -122,9 +123,9 @@ std::optional<HeartbeatRisk> heartbeat_risk_of(const model::Cluster& cluster, co
 }
 
 std::string heartbeat_harm(const model::Cluster& cluster, const HeartbeatRisk& risk) {
-  return fmt::format(
-      "the loss of {} may also restart tasks on healthy nodes",
-      risk.domain ? cluster.topology.domains[*risk.domain].id : fmt::format("{} managers at once", risk.managers));
+  return fmt::format("the loss of {} may also restart tasks on healthy nodes",
+                     risk.domain ? text::domain_name(cluster.topology.domains[*risk.domain].id)
+                                 : fmt::format("{} managers at once", risk.managers));
 }
 
 model::Condition condition_of(const model::Cluster& cluster, const HeartbeatRisk& risk) {

@@ -8,6 +8,7 @@
 
 #include "planner/analysis/capacity/capacity_losses.hpp"
 #include "planner/analysis/capacity/capacity_model.hpp"
+#include "planner/analysis/capacity/more_nodes.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::capacity {
@@ -129,7 +130,7 @@ std::optional<MoreNodes> Judge::more_nodes(const Shortage& shortage, const std::
     const std::string& place = topology().places[pool.place].id;
     best = MoreNodes{
         *more, pool.scaling ? place + ":" + std::string(model::name_of(pool.role)) : topology().nodes[run.first].id,
-        place};
+        place, run.kind};
   }
   return best;
 }
@@ -176,6 +177,30 @@ Counts all_nodes(const CapacityModel& model) {
   Counts all;
   for (const NodeKind& kind : model.question.nodes) all.push_back(kind.count);
   return all;
+}
+
+/// Extends the additional nodes for one loss to the loss of any one domain of its level.
+void add_nodes_for_any_loss(Judge& judge, const LossLevel* level, std::optional<CapacityAfter>& after) {
+  if (!after || !after->cure || level == nullptr || level->overlap || level->level == "node") return;
+  MoreNodes& more = *after->cure;
+  std::vector<NodesLacking> lacking;
+  std::vector<std::string> ids;
+  for (const LossClass& alike : level->classes) {
+    Counts left = all_nodes(judge.model);
+    for (const auto& [kind, nodes] : alike.taken) left[at(kind)] -= nodes;
+    const std::optional<std::int64_t> count =
+        judge.fit(left).fits == Fits::yes ? std::optional<std::int64_t>(0) : judge.how_many_more(left, more.kind);
+    if (!count) return;
+    const bool has_kind = left[at(more.kind)] < judge.model.question.nodes[at(more.kind)].count;
+    for (const LossDomain& domain : alike.domains) {
+      lacking.push_back({*count, has_kind});
+      ids.push_back(domain.id);
+    }
+  }
+  if (std::ranges::count_if(lacking, [](const NodesLacking& each) { return each.count > 0; }) < 2) return;
+  const std::vector<std::int64_t> added = spread_more_nodes(lacking).value_or(Counts());
+  for (std::size_t i = 0; i < added.size(); ++i)
+    if (added[i] > 0) more.for_any_loss.emplace_back(ids[i], added[i]);
 }
 
 CapacityGoalJudged judge_goal(Judge& judge, const model::CapacityGoal& goal, const LossLevel* level) {
@@ -291,6 +316,11 @@ std::optional<Capacity> judge_capacity(const model::Cluster& cluster, const stac
   for (const LossLevel& level : levels)
     if (level.domains() > 1) capacity.levels.push_back(judge_level(judge, level));
   capacity.stuck = find_stuck(judge, levels);
+  // These come last, so that they use up no question that a verdict needs.
+  for (CapacityGoalJudged& goal : capacity.goals)
+    if (goal.count == 1) add_nodes_for_any_loss(judge, find_level(levels, goal.level), goal.worst);
+  for (LevelCapacity& level : capacity.levels)
+    add_nodes_for_any_loss(judge, find_level(levels, level.level), level.most_crowded);
   const auto lacks = [](const LevelCapacity& level) { return level.worst && lacks_addresses(*level.worst); };
   capacity.limited = capacity.limited || lacks_addresses(capacity.now) || std::ranges::any_of(capacity.levels, lacks);
   for (UpdateStuck& stuck : capacity.stuck) stuck.service = at(model->services[stuck.service] - stack.services.data());

@@ -31,6 +31,10 @@ struct MoreNodes {
   std::int64_t count = 0;
   std::string like;   // the existing node that they resemble: a host name, or PLACE:ROLE of an autoscaling pool
   std::string place;  // place of the existing node
+  int kind = 0;       // the index of that node's kind in the CapacityModel
+  /// These nodes, by domain, are enough after the loss of any one domain of the level. The list is empty unless several
+  /// such losses leave too little room.
+  std::vector<std::pair<std::string, std::int64_t>> for_any_loss = {};
 };
 
 struct CapacityAfter {

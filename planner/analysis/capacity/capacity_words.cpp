@@ -4,8 +4,6 @@
 
 #include <algorithm>
 
-#include <algorithm>
-
 #include "planner/base/docker/address.hpp"
 #include "planner/base/text/wording.hpp"
 
@@ -63,6 +61,18 @@ std::string less_wanted(const Bottleneck* bottleneck) {
   if (bottleneck != nullptr && bottleneck->kind == Shortage::Kind::port) return "give one of them another port";
   if (bottleneck != nullptr && bottleneck->global) return "reserve less or run it on fewer nodes";
   return "reserve less or run fewer replicas";
+}
+
+/// "3 nodes like a-1 (2 in fra.a and 1 in fra.b)"
+std::string nodes_for_any_loss(const MoreNodes& more) {
+  std::vector<std::string> shares;
+  std::int64_t total = 0;
+  for (const auto& [domain, count] : more.for_any_loss) {
+    shares.push_back(fmt::format("{} in {}", count, text::domain_name(domain)));
+    total += count;
+  }
+  return fmt::format("{} like {} ({})", text::counted(static_cast<int>(total), "node"), more.like,
+                     text::join(shares, " and "));
 }
 
 }  // namespace
@@ -137,8 +147,9 @@ std::string capacity_cure(const model::Cluster& cluster, const CapacityAfter& af
     const std::string nodes = text::counted(static_cast<int>(after.cure->count), "node");
     if (!cluster.has_layout()) return fmt::format("add {} that may run these tasks, or {}", nodes, fewer);
     if (after.lost.empty()) return fmt::format("add {} like {}, or {}", nodes, after.cure->like, fewer);
+    if (!after.cure->for_any_loss.empty()) return fmt::format("add {}, or {}", nodes_for_any_loss(*after.cure), fewer);
     return fmt::format("add {} like {} that would not fail with {}, or {}", nodes, after.cure->like,
-                       text::join(after.lost, " or "), fewer);
+                       text::join(text::domain_names(after.lost), " or "), fewer);
   }
   if (bottleneck != nullptr && bottleneck->may_use == 0)
     return "let it run on more nodes: fewer constraints, or nodes elsewhere that meet them; strict_zone keeps "

@@ -28,7 +28,7 @@ std::string some_words(const AdviceContext& context, int count) {
 }
 
 std::string site_words(const std::string& id, std::string_view preposition) {
-  if (id != kNewSite) return fmt::format("{} {}", preposition, id);
+  if (id != kNewSite) return fmt::format("{} {}", preposition, text::domain_name(id));
   return fmt::format("{} a new site", preposition == "in" ? "at" : preposition);
 }
 
@@ -93,8 +93,8 @@ std::vector<std::string> only_in(const model::Topology& topology, const std::vec
 }
 
 std::string any_of_words(const std::vector<std::string>& ids) {
-  return ids.size() > kDomainsInSentence ? "any one of " + text::folded(ids, kDomainsInSentence)
-                                         : text::join(ids, " or ");
+  return ids.size() > kDomainsInSentence ? "any one of " + text::folded(text::domain_names(ids), kDomainsInSentence)
+                                         : text::join(text::domain_names(ids), " or ");
 }
 
 std::set<std::string_view> fatal_levels(const model::Topology& topology, const Arrangement& arrangement) {
@@ -174,12 +174,10 @@ std::vector<std::string> loss_words(const AdviceContext& context, const Arrangem
     if (before.losses == 2 && after.losses < 2)
       clauses.push_back(fmt::format("{} no longer survives the loss of any two {}", owner, text::plural(level)));
     if (after.losses > 0 && after.spare < before.spare)
-      clauses.push_back(fmt::format("after the loss of one {}, {} may fail. Today, {} more may fail", level,
-                                    after.spare == 0 ? fmt::format("no further {}", noun_of(context))
-                                                     : fmt::format("{} more {}", after.spare,
-                                                                   after.spare == 1 ? std::string(noun_of(context))
-                                                                                    : text::plural(noun_of(context))),
-                                    before.spare));
+      clauses.push_back(fmt::format(
+          "after the loss of one {}, {} has {} to spare, instead of {}", level, owner,
+          after.spare == 0 ? fmt::format("no {}", noun_of(context)) : text::counted(after.spare, noun_of(context)),
+          before.spare));
   }
   const int before = std::accumulate(now.counts.begin(), now.counts.end(), 0) - now.size.needs;
   if (const int after = target.size.members - target.size.needs; after < before)
@@ -217,14 +215,15 @@ std::string obstacle_words(const AdviceContext& context) {
   switch (obstacle.kind) {
     case Obstacle::Kind::everything:
       return fmt::format("every node that could be a {}{} is in {}, so it takes two more sites to survive its loss",
-                         noun_of(context), of_quorum(context), obstacle.ids.front());
+                         noun_of(context), of_quorum(context), text::domain_name(obstacle.ids.front()));
     case Obstacle::Kind::two_sites:
       return fmt::format("two {} are never enough, because either {} or {} holds at least half of the {}",
-                         text::plural(obstacle.level), obstacle.ids.front(), obstacle.ids.back(), all);
+                         text::plural(obstacle.level), text::domain_name(obstacle.ids.front()),
+                         text::domain_name(obstacle.ids.back()), all);
     case Obstacle::Kind::partition:
       return fmt::format(
           "the other sites reach each other only through {}, so it takes another link to survive its loss",
-          obstacle.ids.front());
+          text::domain_name(obstacle.ids.front()));
     case Obstacle::Kind::few_nodes:
       if (has_no_places(context.topology) && context.quorum.empty() && context.topology.nodes.size() == 1)
         return "add two machines, anywhere, and promote them";
@@ -233,7 +232,7 @@ std::string obstacle_words(const AdviceContext& context) {
   }
   return fmt::format(
       "no placement of the {} on the present nodes survives the loss of {} without making another failure worse", all,
-      obstacle.ids.front());
+      text::domain_name(obstacle.ids.front()));
 }
 
 bool recommends_new_site(const AdviceContext& context) {

@@ -48,6 +48,17 @@ std::string range(int least, int most) {
   return fmt::format("{} {} {}", least, most == least + 1 ? "or" : "to", most);
 }
 
+std::string domain_name(std::string_view id) {
+  const auto is_letter = [](char each) { return each >= 'a' && each <= 'z'; };
+  const bool like_word = !id.empty() && id.size() <= 2 && std::ranges::all_of(id, is_letter);
+  return like_word ? fmt::format("\"{}\"", id) : std::string(id);
+}
+
+std::vector<std::string> domain_names(std::vector<std::string> ids) {
+  for (std::string& id : ids) id = domain_name(id);
+  return ids;
+}
+
 std::string enumerate(const std::vector<std::string>& names) {
   constexpr std::size_t most = 8;
   const std::size_t shown = names.size() > most ? most - 1 : names.size();

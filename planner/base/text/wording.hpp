@@ -30,6 +30,11 @@ std::string range(int least, int most);
 /// "a", "a and b", "a, b and c". Of more than eight items, the first seven and the number of the others.
 std::string enumerate(const std::vector<std::string>& names);
 
+/// Returns the id of a failure domain for a sentence. One or two letters get quotation marks, because us, it or a
+/// would read as a word.
+std::string domain_name(std::string_view id);
+std::vector<std::string> domain_names(std::vector<std::string> ids);
+
 /// "140 ms", "7.5 ms", "1.2 s": three significant digits.
 std::string milliseconds(double ms);
 

@@ -34,8 +34,8 @@ std::string why_managers_stop(const ManagersSummary& managers, const std::string
   if (managers.count == 1) return "there is only one manager";
   const auto fatal = managers.fatal_losses.find(level);
   if (fatal == managers.fatal_losses.end()) return fmt::format("the layout has fewer {}", text::plural(level));
-  return fmt::format("without {}, they lose their quorum of {} out of {}", text::enumerate(fatal->second),
-                     managers.majority, managers.count);
+  return fmt::format("without {}, they lose their quorum of {} out of {}",
+                     text::enumerate(text::domain_names(fatal->second)), managers.majority, managers.count);
 }
 
 class ReportComparer {

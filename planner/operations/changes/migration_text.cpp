@@ -222,7 +222,7 @@ std::string tolerance_of(const Migration& plan, const Stage& stage) {
   std::vector<std::string> fatal = domain_ids(plan, stage.fatal);
   std::erase_if(fatal, [&](const std::string& id) { return std::ranges::count(plan.all.made_up, id) > 0; });
   if (fatal.empty()) return words + ".";
-  return fmt::format("{}. It loses its quorum if {} fails.", words, text::join(fatal, " or "));
+  return fmt::format("{}. It loses its quorum if {} fails.", words, text::join(text::domain_names(fatal), " or "));
 }
 
 std::string harm_of(const migration::Effect& effect) {

@@ -120,7 +120,7 @@ void mark_weaknesses(const application::Verdict& verdict, Diagram& diagram) {
 
   for (const auto& [lost, parts] : stopped) {
     const auto& [is_node, id] = lost;
-    const std::string words = fmt::format("losing {} stops {}", id, text::folded(parts, 2));
+    const std::string words = fmt::format("losing {} stops {}", text::domain_name(id), text::folded(parts, 2));
     for (const model::Node& node : topology.nodes)
       if (is_node && node.id == id) diagram.weak_places.emplace_back(topology.pools[node.pool].place, words);
     for (const model::FailureDomain& domain : topology.domains)

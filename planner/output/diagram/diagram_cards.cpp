@@ -56,11 +56,12 @@ void add_edge_notes(const Cards& cards, model::PlaceIndex index, Card& card) {
 
 void add_notes(const Cards& cards, model::PlaceIndex index, Card& card) {
   const Shown& shown = cards.diagram.places[index];
-  if (shown.fatal) card.notes.push_back({fmt::format("no quorum without {}", cards.place(index).id), kAlarmLook});
+  if (shown.fatal)
+    card.notes.push_back({fmt::format("no quorum without {}", text::domain_name(cards.place(index).id)), kAlarmLook});
   const model::Topology& topology = cards.diagram.cluster.topology;
   for (const model::PlaceIndex zone : cards.place(index).children)
     if (cards.diagram.places[zone].fatal && card.notes.size() < kCardLinks)
-      card.notes.push_back({fmt::format("no quorum without {}", cards.place(zone).id), kAlarmLook});
+      card.notes.push_back({fmt::format("no quorum without {}", text::domain_name(cards.place(zone).id)), kAlarmLook});
   for (const auto& [weak, words] : cards.diagram.weak_places)
     if (card.notes.size() < kCardLinks &&
         (failure::place_inside(topology, weak, index) || failure::place_inside(topology, index, weak)))

@@ -2,6 +2,8 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
+#include <array>
+
 #include "tests/support/judge.hpp"
 
 namespace planner::test::capacity_rules_test {
@@ -42,8 +44,27 @@ TEST_CASE("a service that does not fit after a loss: as many more nodes as are m
     REQUIRE(findings.size() == 1);
     return findings[0].help;
   };
-  CHECK(help(5).starts_with("add 1 node like fra-b-worker-1 that would not fail with fra.a"));
-  CHECK(help(6).starts_with("add 2 nodes like fra-b-worker-1 that would not fail with fra.a"));
+  CHECK(help(5).starts_with("add 2 nodes like fra-b-worker-1 (1 in fra.a and 1 in fra.b)"));
+  CHECK(help(6).starts_with("add 3 nodes like fra-b-worker-1 (1 in fra.a, 1 in fra.b and 1 in fra.c)"));
+}
+
+TEST_CASE("the advised nodes are enough after the loss of any zone") {
+  const auto findings = [](std::array<int, 3> workers, int replicas) {
+    std::string text;
+    for (std::size_t zone = 0; zone < workers.size(); ++zone)
+      text += fmt::format("[fra.z{}]\nmanagers = 1\nworkers = {{ count = {}{} }}\n", zone, workers[zone], sized);
+    text += fmt::format("[services.api]\nimage = \"x:1\"\nreplicas = {}\nreserve = {{ cpus = 2 }}\n", replicas);
+    return only(judge_spec(text), "replicas-do-not-fit-after-loss");
+  };
+  REQUIRE(findings({3, 3, 3}, 16).size() == 1);
+  CHECK(findings({3, 3, 3}, 16)[0].help.starts_with(
+      "add 3 nodes like fra-z1-worker-1 (1 in fra.z0, 1 in fra.z1 and 1 in fra.z2), or"));
+  CHECK(findings({4, 4, 4}, 16).empty());
+  REQUIRE(findings({5, 3, 1}, 14).size() == 1);
+  CHECK(findings({5, 3, 1}, 14)[0].help.starts_with("add 3 nodes like fra-z1-worker-1 (2 in fra.z1 and 1 in fra.z2)"));
+  CHECK(findings({5, 5, 2}, 14).empty());
+  REQUIRE(findings({5, 2, 2}, 10).size() == 1);
+  CHECK(findings({5, 2, 2}, 10)[0].help.starts_with("add 1 node like fra-z1-worker-1 that would not fail with fra.z0"));
 }
 
 TEST_CASE("two services that do not fit: neither cure contradicts the other") {

@@ -31,7 +31,8 @@ std::string after_losses(const capacity::Capacity& capacity) {
             ? fmt::format("any one {}", failing->level)
             : fmt::format("one {}, in {} of {} cases", failing->level, failing->failing, failing->domains);
     text += fmt::format(" They do not fit after the loss of {}. Without {}, {}.", scope,
-                        text::enumerate(failing->worst->lost), capacity::bottlenecks_words(*failing->worst));
+                        text::enumerate(text::domain_names(failing->worst->lost)),
+                        capacity::bottlenecks_words(*failing->worst));
   }
   if (!open.empty())
     text += fmt::format(" It is unknown whether they fit after the loss of any one {}.", text::join(open, " or "));

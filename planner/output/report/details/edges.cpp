@@ -81,7 +81,7 @@ std::string EdgeWords::darkest_loss() const {
   const auto worst = std::ranges::max_element(edges.losses, {}, rank);
   if (worst == edges.losses.end()) return "";
   if (dark(*worst).empty()) return " No single loss cuts an edge off.";
-  return fmt::format(" Losing {} cuts off {}{}.", worst->id, text::folded(dark(*worst), kEdgesNamed),
+  return fmt::format(" Losing {} cuts off {}{}.", text::domain_name(worst->id), text::folded(dark(*worst), kEdgesNamed),
                      is_group(*worst) ? "; no smaller loss does" : "");
 }
 
@@ -103,7 +103,7 @@ std::string EdgeWords::longest_detour() const {
   const double ms = *farthest->way->rtt_ms;
   const bool missed = edges.rtt && ms > edges.rtt->allowed_ms;
   return fmt::format(
-      " Without {}, {} is {} from {}{}.", worst->id, id(farthest->edge), text::milliseconds(ms),
+      " Without {}, {} is {} from {}{}.", text::domain_name(worst->id), id(farthest->edge), text::milliseconds(ms),
       id(farthest->way->home),
       missed ? fmt::format(", more than edge_rtt allows ({})", text::milliseconds(edges.rtt->allowed_ms)) : "");
 }

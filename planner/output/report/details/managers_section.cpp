@@ -23,7 +23,8 @@ std::string fatal_sets(const Outlook& outlook) {
     if (loss.lost < 2 || loss.fatal.decimal == loss.total.decimal) continue;
     std::vector<std::string> sets;
     for (const std::vector<std::string>& set : level.cut_sets.sets)
-      if (std::ssize(set) == loss.lost && sets.size() < kFatalSetsNamed) sets.push_back(text::enumerate(set));
+      if (std::ssize(set) == loss.lost && sets.size() < kFatalSetsNamed)
+        sets.push_back(text::enumerate(text::domain_names(set)));
     if (sets.empty()) continue;
     return fmt::format("The Swarm loses its quorum if any of these sets of {} {} fails: {}.{}",
                        text::number_word(loss.lost), text::plural(level.level), fmt::join(sets, "; "),
@@ -39,9 +40,10 @@ std::string two_sides(const Outlook& outlook) {
     if (entry.managers > 0 && domain_of(outlook, entry).level == outlook.level) sides.push_back(&entry);
   if (sides.size() != 2 || sides[0]->managers + sides[1]->managers != outlook.quorum.up) return "";
   const quorum::DomainQuorum& larger = *sides[sides[0]->managers > sides[1]->managers ? 0 : 1];
-  return fmt::format("If the network between {} and {} is partitioned, {} keeps the quorum.",
-                     domain_of(outlook, *sides[0]).id, domain_of(outlook, *sides[1]).id,
-                     larger.managers < outlook.quorum.majority ? "neither side" : domain_of(outlook, larger).id);
+  return fmt::format(
+      "If the network between {} and {} is partitioned, {} keeps the quorum.",
+      text::domain_name(domain_of(outlook, *sides[0]).id), text::domain_name(domain_of(outlook, *sides[1]).id),
+      larger.managers < outlook.quorum.majority ? "neither side" : text::domain_name(domain_of(outlook, larger).id));
 }
 
 }  // namespace

@@ -88,7 +88,8 @@ void add_force_step(const Outlook& outlook, const std::vector<Case>& cases, Sect
       Paragraph{fmt::format("Only {}{}{}:", lost_permanently(cases), where.empty() ? "" : ", ", where), "", "2.", 0});
   if (addressed) {
     for (const Case& each : cases) {
-      section.blocks.emplace_back(Paragraph{fmt::format("Without {}, on {}:", each.id, each.survivor), "", "", 1});
+      section.blocks.emplace_back(
+          Paragraph{fmt::format("Without {}, on {}:", text::domain_name(each.id), each.survivor), "", "", 1});
       section.blocks.emplace_back(Command{docker::force_command(each.address), 1});
     }
     return;
@@ -96,7 +97,8 @@ void add_force_step(const Outlook& outlook, const std::vector<Case>& cases, Sect
   section.blocks.emplace_back(Command{docker::force_command(""), 1});
   if (two_managers) return;
   std::vector<std::string> hosts;
-  for (const Case& each : cases) hosts.push_back(fmt::format("Without {}, run it on {}.", each.id, each.survivor));
+  for (const Case& each : cases)
+    hosts.push_back(fmt::format("Without {}, run it on {}.", text::domain_name(each.id), each.survivor));
   section.blocks.emplace_back(Paragraph{fmt::format("{}", fmt::join(hosts, " ")), "", "", 1});
 }
 
@@ -225,7 +227,7 @@ Section partition_section(const Outlook& outlook) {
       fmt::format(
           "Without {}, enough managers stay up but cannot reach each other. Containers keep serving; nothing is "
           "restarted, moved, scaled or deployed. Bring it back, or join the sides by another link.",
-          text::join(ids, " or ")),
+          text::join(text::domain_names(ids), " or ")),
       "", "", 0});
   section.blocks.emplace_back(
       Paragraph{"Do not force a new cluster while the other sides run: there would be several Swarms.", "", "", 0});

@@ -138,7 +138,7 @@ std::optional<Paragraph> latency_paragraph(const rules::Facts& facts) {
                         text::milliseconds(latency.worst_ms), leaders_in(facts, latency.worst_ms));
   if (latency.worst_after_loss && latency.worst_after_loss->commit_ms > latency.worst_ms)
     text += fmt::format("; {} at worst after losing {}", text::milliseconds(latency.worst_after_loss->commit_ms),
-                        latency.worst_after_loss->lost);
+                        text::domain_name(latency.worst_after_loss->lost));
   text += "." + in_a_row(latency.worst_ms);
   if (latency.estimated) text += " Estimated from coordinates.";
   if (links::has_link_quality(facts.cluster))

@@ -114,9 +114,10 @@ std::vector<Paragraph> written_sentences(const AdviceContext& advised) {
   std::vector<Paragraph> sentences{plain(fmt::format("The spec now has {}, as in the column \"written\".",
                                                      text::counted(advice.best.size.members, "manager")))};
   if (!fatal.empty())
-    sentences.push_back(plain(fmt::format(
-        "The Swarm still stops if {} fails. With a new site, it survives that.",
-        fatal.size() > kFatalInCell ? "one of " + text::folded(fatal, kFatalInCell) : text::join(fatal, " or "))));
+    sentences.push_back(
+        plain(fmt::format("The Swarm still stops if {} fails. With a new site, it survives that.",
+                          fatal.size() > kFatalInCell ? "one of " + text::folded(fatal, kFatalInCell)
+                                                      : text::join(text::domain_names(fatal), " or "))));
   return sentences;
 }
 

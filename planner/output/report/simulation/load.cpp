@@ -165,8 +165,8 @@ std::optional<Paragraph> load_paragraph(const rules::Facts& facts) {
       fmt::format("{}, {} reach {}.", facts.cluster.dns->users.empty() ? "Of all internet users" : "Of your users",
                   share_words(first.now), id(first));
   if (!grows.lost.empty())
-    text += fmt::format(" Without {}, {} gets {} instead of {}.", grows.lost, id(grows), share_words(grows.most),
-                        share_words(grows.now));
+    text += fmt::format(" Without {}, {} gets {} instead of {}.", text::domain_name(grows.lost), id(grows),
+                        share_words(grows.most), share_words(grows.now));
   if (!facts.load->known)
     text += " " + not_judged_words(facts.cluster);
   else if (facts.load->overloads.empty())

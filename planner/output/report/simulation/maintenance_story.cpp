@@ -194,7 +194,21 @@ std::string why_none(const Simulated& simulated) {
   return "leave the managers without a quorum";
 }
 
-/// "You may stop 1 zone with managers. Meanwhile the quorum is kept."
+/// "fra.a (1 zone with managers)". The names come first, because another choice of that size may not be safe.
+std::string choice_of(const Simulated& simulated) {
+  const model::Topology& topology = simulated.cluster.topology;
+  const failure::LargestStop& best = best_of(simulated);
+  const StopNames names = names_of(topology, best);
+  std::vector<std::string> all = names.with;
+  all.insert(all.end(), names.without.begin(), names.without.end());
+  const std::string size = parts_of(topology, best, simulated.maintenance->level);
+  if (all.empty()) return size;
+  const std::string named = text::folded(text::domain_names(all), kStoppableNamed);
+  if (std::ssize(all) < best.largest) return fmt::format("{}, such as {}", size, named);
+  return fmt::format("{} ({})", named, size);
+}
+
+/// "You may stop fra.a (1 zone with managers). Meanwhile the quorum is kept."
 std::string allowance_of(const Simulated& simulated, const std::vector<std::string>& kept) {
   const failure::Maintenance& most = *simulated.maintenance;
   const failure::LargestStop& best = best_of(simulated);
@@ -211,7 +225,7 @@ std::string allowance_of(const Simulated& simulated, const std::vector<std::stri
       !simulated.stop             ? "You may stop"
       : simulated.stop->allowed() ? "In addition you may stop"
                                   : "If you do it anyway, you may also stop",
-      parts_of(simulated.cluster.topology, best, most.level), text::enumerate(kept),
+      choice_of(simulated), text::enumerate(kept),
       best.largest < best.at_most
           ? fmt::format(" swarmplan found no larger set, but cannot rule out one of up to {}.", best.at_most)
           : "");
@@ -243,14 +257,8 @@ Section largest_section(const Simulated& simulated) {
     kept.emplace_back(fmt::format("every {}goal{} stays met", most.missed.empty() ? "" : "other ",
                                   simulated.edges.empty() ? "" : " except those on edges"));
   section.blocks.emplace_back(plain(allowance_of(simulated, kept)));
-  const StopNames names = names_of(simulated.cluster.topology, best);
-  std::vector<std::string> example = names.with;
-  example.insert(example.end(), names.without.begin(), names.without.end());
-  if (!example.empty())
-    section.blocks.emplace_back(plain(fmt::format(
-        "{} {}.",
-        std::ssize(example) == best.largest ? "Not every choice is safe. This one is:" : "Among them, for example:",
-        text::folded(example, kStoppableNamed))));
+  if (best.largest > 0)
+    section.blocks.emplace_back(plain("Another choice may not be safe. To test one, name it with --fail."));
   if (!simulated.edges.empty() && best.largest > 0)
     section.blocks.emplace_back(Paragraph{
         "whether the edges still reach a home, and how far it is. Ask for the locations that you want to stop: --fail.",

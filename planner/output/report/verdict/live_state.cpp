@@ -24,8 +24,8 @@ Paragraph when_all_up(const Outlook& all_up) {
         fmt::format("With every manager up, the Swarm survives the loss of {}.", managers_survive(all_up).words));
   std::vector<std::string> ids;
   for (const Case& each : all_up.cases) ids.push_back(each.id);
-  return plain(
-      fmt::format("Even with every manager up, the Swarm loses its quorum if {} fails.", any_of_names(ids, " or ")));
+  return plain(fmt::format("Even with every manager up, the Swarm loses its quorum if {} fails.",
+                           any_of_names(text::domain_names(ids), " or ")));
 }
 
 }  // namespace

@@ -31,9 +31,9 @@ std::string spare_note(const Outlook& outlook) {
     for (const quorum::DomainQuorum& entry : quorum.domains)
       if (domain_of(outlook, entry).level == name && entry.left == quorum.majority + *level->spare)
         heaviest.push_back(domain_of(outlook, entry).id);
-    const bool any = heaviest.size() > 2 || std::ssize(heaviest) == level->domains;
+    const bool any = heaviest.size() > 2 || (std::ssize(heaviest) == level->domains && name != "group");
     return fmt::format("After the loss of {}, the quorum {}.",
-                       any ? fmt::format("one {}", name) : text::join(heaviest, " or "),
+                       any ? fmt::format("one {}", name) : text::join(text::domain_names(heaviest), " or "),
                        *level->spare == 0 ? "is lost if one more manager fails"
                                           : "survives the failure of " + text::counted(*level->spare, "more manager"));
   }

@@ -207,18 +207,6 @@ std::string loud_survivors(const ReportContext& survey) {
   return any_of_names(names, " AND ") + (one ? " SURVIVES" : " SURVIVE");
 }
 
-/// Groups have their names, which say more than the word "group".
-std::string loud_largest_losses(const ReportContext& survey) {
-  constexpr std::size_t kGroupsNamed = 3;
-  const std::vector<LevelLosses>& levels = survey.verdict.levels;
-  if (levels.empty() || levels.back().level != "group" || levels.back().domains.size() > kGroupsNamed)
-    return "ANY " + text::upper(largest_losses(survey));
-  std::vector<std::string> names;
-  for (const auto& [domain, hits] : levels.back().domains)
-    names.push_back(survey.facts.cluster.topology.domains[domain].id);
-  return text::join(names, " OR ");
-}
-
 void add_conditions_of_promise(const ReportContext& survey, Section& section) {
   const char* lead = goals_promise_application(survey) ? "Beyond the goals, this holds only if" : "This holds only if";
   std::ranges::move(condition_blocks(lead, conditions_beyond_goals(survey)), std::back_inserter(section.blocks));
@@ -231,25 +219,25 @@ void add_interruption(const ReportContext& survey, Section& section) {
 
 /// No single loss stops any part. `first` is false if a headline on something else that fails precedes it.
 void add_all_clear(const ReportContext& survey, bool first, Section& section) {
-  const std::string loss = largest_losses(survey), down = interruption_words(survey);
+  const std::string loss = largest_losses_by_name(survey, "any "), down = interruption_words(survey);
+  const std::string loud_loss = largest_losses_by_name(survey, "any ", text::upper);
   const bool only_managers = survey.verdict.parts.size() == 1 && survey.managers;
   const bool repeats_goal = !has_application(survey.facts.cluster) && !largest_loss_of_goals(survey).empty();
   const bool quiet = !first || repeats_goal || goals_promise_application(survey);
   if (quiet)
-    say(section, fmt::format("{} the loss of any {}",
+    say(section, fmt::format("{} the loss of {}",
                              only_managers ? "The managers survive"
                              : first       ? "Every checked component also survives"
                                            : "Apart from that, every checked component survives",
                              loss));
   else if (only_managers)
-    say(section, fmt::format("THE SWARM SURVIVES THE LOSS OF ANY {}.", text::upper(loss)),
+    say(section, fmt::format("THE SWARM SURVIVES THE LOSS OF {}.", loud_loss),
         "Only the nodes were checked, not the application");
   else if (has_application(survey.facts.cluster))
-    say(section, fmt::format("THE APPLICATION SURVIVES THE LOSS OF ANY {}:", text::upper(loss)),
+    say(section, fmt::format("THE APPLICATION SURVIVES THE LOSS OF {}:", loud_loss),
         (down.empty() ? keeps_working_words(survey) : down) + failover_words(survey));
   else
-    say(section, fmt::format("{} THE LOSS OF {}.", loud_survivors(survey), loud_largest_losses(survey)),
-        "Nothing else was checked");
+    say(section, fmt::format("{} THE LOSS OF {}.", loud_survivors(survey), loud_loss), "Nothing else was checked");
   add_conditions_of_promise(survey, section);
   if (goals_promise_application(survey)) return;  // The interruption follows the goals.
   if (quiet) add_interruption(survey, section);
@@ -270,7 +258,8 @@ void add_lost_workers(const ReportContext& survey, Section& section) {
     return std::ranges::binary_search(part->fatal.domains, *facts.workers.weakest);
   };
   if (domain->level == "zone" || std::ranges::none_of(survey.verdict.parts, has_it))
-    say(section, fmt::format("LOSING {} LEAVES NO WORKER:", domain->id), rules::all_workers_words(facts, *domain));
+    say(section, fmt::format("LOSING {} LEAVES NO WORKER:", text::domain_name(domain->id)),
+        rules::all_workers_words(facts, *domain));
 }
 
 void add_managers(const ReportContext& survey, Section& section) {
@@ -294,7 +283,7 @@ void add_lack_of_room(const rules::Facts& facts, Section& section) {
   for (const capacity::LevelCapacity& level : facts.capacity->levels)
     if (level.most_crowded) worst = &*level.most_crowded;
   if (worst == nullptr) return;
-  const std::string lost = facts.cluster.has_layout() ? text::enumerate(worst->lost) : "one node";
+  const std::string lost = facts.cluster.has_layout() ? text::enumerate(text::domain_names(worst->lost)) : "one node";
   say(section,
       fmt::format("After the loss of {}, some tasks stay pending: {}", lost, capacity::bottlenecks_words(*worst)));
 }
@@ -308,7 +297,7 @@ void add_losses(const ReportContext& survey, std::size_t on_goals, Section& sect
   add_lost_workers(survey, section);
   add_fatal_links(survey, section);
   if (const model::FailureDomain* zone = only_zone(survey))
-    say(section, fmt::format("LOSING {} STOPS EVERYTHING:", zone->id), "all nodes are in this zone");
+    say(section, fmt::format("LOSING {} STOPS EVERYTHING:", text::domain_name(zone->id)), "all nodes are in this zone");
   add_doubts(survey, section);
   if (is_all_clear(survey) && (!survey.is_short() || survey.verdict.stopped.empty())) {
     if (!goals_say_all(survey))
@@ -382,6 +371,7 @@ Section unread_section(const rules::Facts& facts, Length length) {
 Survived managers_survive(const Outlook& outlook) {
   int most = 0;
   std::vector<std::string> losses;
+  const std::vector<std::string> groups = group_names(outlook.cluster.topology);
   int outer = 0;  // an inner level is named only if more of it may be lost
   for (const quorum::LevelQuorum& level : outlook.quorum.levels) {
     const bool place =
@@ -389,8 +379,11 @@ Survived managers_survive(const Outlook& outlook) {
     if (level.level == "node" || level.domains < 2 || level.survives <= (place ? outer : 0)) continue;
     if (place) outer = level.survives;
     most = level.survives;
-    losses.push_back(fmt::format("any {} {}", text::number_word(level.survives),
-                                 level.survives == 1 ? level.level : text::plural(level.level)));
+    if (level.level == "group" && level.survives == 1 && !groups.empty())
+      losses.push_back(text::join(groups, " or "));
+    else
+      losses.push_back(fmt::format("any {} {}", text::number_word(level.survives),
+                                   level.survives == 1 ? level.level : text::plural(level.level)));
   }
   if (const int nodes = outlook.quorum.tolerated; losses.empty() && nodes > 0)
     return {fmt::format("any {} {}", text::number_word(nodes), nodes == 1 ? "node" : "nodes"), nodes};

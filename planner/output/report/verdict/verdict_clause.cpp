@@ -39,7 +39,7 @@ std::string weakness_clause(const ReportContext& context, const Weakness& weak) 
   };
   const bool named =
       names_the_loss(context, weak) && std::ranges::none_of(context.verdict.weaknesses, has_other_losses);
-  const std::string lost = named ? names_or(weak.lost, " or ", any) : any;
+  const std::string lost = named ? names_or(text::domain_names(weak.lost), " or ", any) : any;
   if (managers) return fmt::format("the quorum {} lost if {} fails", lost == any ? "may be" : "is", lost);
   // A count of missed goals needs the rest of the line.
   return fmt::format("{}{} if {} fails", begins_with_met_goals(context) ? "the application " : "",
@@ -69,7 +69,8 @@ std::string verdict_in_a_clause(const ReportContext& context) {
   const bool is_weak = weak != verdict.weaknesses.end(), stops = is_weak && weak->hit.outcome.stops();
   const bool promised = goals_promise_application(context);
   if (const model::FailureDomain* domain = rules::domain_of_all_workers(facts); domain && !stops && !promised)
-    return fmt::format("no worker is left if {} fails", names_or({domain->id}, "", "one " + domain->level));
+    return fmt::format("no worker is left if {} fails",
+                       names_or({text::domain_name(domain->id)}, "", "one " + domain->level));
   if (!stops && !fatal_links(context).empty()) return "the quorum may be lost if one link fails";
   if (is_weak) return weakness_clause(context, *weak);
   const bool only_managers = verdict.parts.size() == 1 && context.managers && !promised;
@@ -79,7 +80,7 @@ std::string verdict_in_a_clause(const ReportContext& context) {
   }
   if (verdict.parts.empty() && verdict.unchecked.empty()) return "no service was checked";
   if (!is_all_clear(context)) return "it is unknown what it survives";
-  return guarantee_clause(conditions_told(context), largest_losses(context), only_managers) +
+  return guarantee_clause(conditions_told(context), largest_losses_by_name(context, ""), only_managers) +
          (only_zone(context) == nullptr ? "" : ", but not of its only zone");
 }
 

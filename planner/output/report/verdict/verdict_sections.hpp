@@ -79,6 +79,15 @@ bool has_node_names(const ReportContext& context, const Weakness& weak);
 /// (such as provider).
 std::string largest_losses(const ReportContext& context);
 
+/// Returns the names of the groups for a sentence, because a spec does not have the word "group". The result is empty
+/// if there are fewer than two groups, or too many to name.
+std::vector<std::string> group_names(const model::Topology& topology);
+
+/// Returns largest_losses as the object of "the loss of", with `any` before it: "any one region". A few groups are
+/// named instead. `spell` is applied to all words but the names.
+std::string largest_losses_by_name(const ReportContext& context, std::string_view any,
+                                   std::string (*spell)(std::string_view) = nullptr);
+
 /// Appends the headlines on the parts that a single loss stops, such as "LOSING fra.a STOPS db".
 void add_weaknesses(const ReportContext& context, Section& section);
 

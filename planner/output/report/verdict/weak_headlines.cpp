@@ -52,14 +52,16 @@ void add_headline(const ReportContext& context, const std::vector<const Weakness
   }
   const std::string why = group.size() == 1 ? why_it_stops(first.hit, same_place(first)) : why_several_stop(first);
   if (first.hit.part->kind == application::PartKind::swarm)
-    add_weak_line(section,
-                  fmt::format("THE SWARM {} IF {} FAILS:",
-                              text::upper(state_words(named ? "quorum-lost" : "quorum-at-risk").verb),
-                              named ? any_of_names(first.lost, " OR ") : "ONE " + text::upper(first.level)),
-                  why);
+    add_weak_line(
+        section,
+        fmt::format(
+            "THE SWARM {} IF {} FAILS:", text::upper(state_words(named ? "quorum-lost" : "quorum-at-risk").verb),
+            named ? any_of_names(text::domain_names(first.lost), " OR ") : "ONE " + text::upper(first.level)),
+        why);
   else if (named)
     add_weak_line(section,
-                  fmt::format("LOSING {} STOPS {}:", any_of_names(first.lost, " OR "), any_of_names(names, " and ")),
+                  fmt::format("LOSING {} STOPS {}:", any_of_names(text::domain_names(first.lost), " OR "),
+                              any_of_names(names, " and ")),
                   why);
   else if (stops_with_its_node(first))
     add_weak_line(section, fmt::format("LOSING THE NODE OF {} STOPS THAT SERVICE:", any_of_names(names, " or ")), why);
@@ -115,8 +117,9 @@ std::string weakest_part_words(const ReportContext& context, const Weakness& wea
                                                                        : fmt::format("If that is {}, it stops", loss));
   };
   if (is_node_of_part(context, weak)) stops_with("the node of " + id);
-  if (names_the_loss(context, weak) && !headline.starts_with("LOSING " + any_of_names(weak.lost, " OR ") + " "))
-    stops_with(any_of_names(weak.lost, " or "));
+  if (names_the_loss(context, weak) &&
+      !headline.starts_with("LOSING " + any_of_names(text::domain_names(weak.lost), " OR ") + " "))
+    stops_with(any_of_names(text::domain_names(weak.lost), " or "));
   if (comes_back_empty(weak)) clauses.push_back(id + " comes back empty");
   const std::string what = what_happens_to(context, weak) + ".";
   if (!clauses.empty()) return text::join(clauses, ", and ") + ": " + what;
@@ -170,9 +173,9 @@ void add_shared_question(const ReportContext& context, Section& section) {
   add_weak_line(
       section, fmt::format("IT DEPENDS ON WHETHER ALL NODES SHARE {}.", text::enumerate(shared.paths)),
       fmt::format(
-          "If they do, the application survives the loss of any {}{}. If they do not, it stops: on another node, {} {} "
+          "If they do, the application survives the loss of {}{}. If they do not, it stops: on another node, {} {} "
           "back empty, or not at all if the directory is missing there",
-          largest_losses(context), back, any_of_names(names, " and "), one ? "comes" : "come"));
+          largest_losses_by_name(context, "any "), back, any_of_names(names, " and "), one ? "comes" : "come"));
   std::ranges::move(condition_blocks("With shared storage, it survives only if", shared.conditions),
                     std::back_inserter(section.blocks));
   if (context.is_short()) return;  // The steps of the short report cover both cases.
@@ -248,17 +251,6 @@ bool has_node_names(const ReportContext& context, const Weakness& weak) {
   if (cluster.has_layout()) return weak.hit.part->fatal.nodes.size() >= weak.lost.size();
   return std::ranges::all_of(
       weak.lost, [&](const std::string& name) { return std::ranges::binary_search(cluster.named_hosts, name); });
-}
-
-std::string largest_losses(const ReportContext& context) {
-  std::vector<std::string> kinds{"node"};
-  for (const LevelLosses& level : context.verdict.levels) {
-    if (context.facts.cluster.topology.domains[level.domains.front().first].place)
-      kinds.front() = level.level;
-    else
-      kinds.push_back(level.level);
-  }
-  return "one " + text::join(kinds, " or ");
 }
 
 void add_weaknesses(const ReportContext& context, Section& section) {

@@ -109,7 +109,8 @@ std::string loud_loss(const ReportContext& context, const WeakParts& parts) {
   const auto is_named = [&](const Weakness* each) {
     return names_the_loss(context, *each) && each->lost == first.lost;
   };
-  if (std::ranges::all_of(parts, is_named)) return any_of_names(first.lost, " OR ") + " " + loud_word(State::stops);
+  if (std::ranges::all_of(parts, is_named))
+    return any_of_names(text::domain_names(first.lost), " OR ") + " " + loud_word(State::stops);
   if (first.level == "node" && every_node_is_fatal(context)) return "ANY ONE NODE " + loud_word(State::stops);
   return fmt::format("ONE {} {}", text::upper(first.level), loud_word(State::may_stop));
 }

@@ -27,8 +27,8 @@ std::vector<text::Finding> check(const Facts& facts) {
       if (!served.way) dark.push_back(facts.cluster.topology.places[served.edge].id);
     if (dark.empty()) continue;
     return {{.severity = text::Severity::warning,
-             .message = {fmt::format("without {} no home serves {}, and DNS goes on sending clients there", loss.id,
-                                     text::folded(dark, named_at_most)),
+             .message = {fmt::format("without {} no home serves {}, and DNS goes on sending clients there",
+                                     text::domain_name(loss.id), text::folded(dark, named_at_most)),
                          why},
              .where = facts.cluster.dns->where,
              .place = dark.front(),

@@ -17,7 +17,8 @@ std::vector<text::Finding> findings_of(const Facts& facts) {
   for (const application::MissedGoal& missed : facts.verdict.missed_application) {
     const model::SurvivalGoal& goal = facts.cluster.goals.application[missed.goal];
     const application::Losable worst = missed.witness.empty() ? application::Losable() : missed.witness.front();
-    text::Finding& finding = findings.emplace_back(parts.of(missed.hit, worst, text::enumerate(missed.lost)));
+    text::Finding& finding =
+        findings.emplace_back(parts.of(missed.hit, worst, text::enumerate(text::domain_names(missed.lost))));
     finding.message =
         finding.message.after(fmt::format("the goal that the application survives the loss of {} is missed: ",
                                           text::counted(goal.losses.front().second, goal.losses.front().first)));
@@ -36,15 +37,16 @@ text::Finding no_worker_left(const Facts& facts, const model::SurvivalGoal& goal
     return lost.size() == 1 && each.level == level && each.id == lost.front();
   });
   const bool one = domain != facts.cluster.topology.domains.end();
-  return {.message = {fmt::format("the goal that the application survives the loss of {} is missed",
-                                  text::counted(count, level)),
-                      lost.empty() ? "no node runs tasks"
-                                   : fmt::format("losing {} leaves no worker", text::enumerate(lost))},
-          .where = goal.where,
-          .place = lost.size() == 1 ? lost.front() : "",
-          .help = one ? workers_fix(facts, *domain)
-                      : fmt::format("have workers {} at least {}, or lower the goal", level == "node" ? "on" : "in",
-                                    text::counted(count + 1, level))};
+  return {
+      .message = {fmt::format("the goal that the application survives the loss of {} is missed",
+                              text::counted(count, level)),
+                  lost.empty() ? "no node runs tasks"
+                               : fmt::format("losing {} leaves no worker", text::enumerate(text::domain_names(lost)))},
+      .where = goal.where,
+      .place = lost.size() == 1 ? lost.front() : "",
+      .help = one ? workers_fix(facts, *domain)
+                  : fmt::format("have workers {} at least {}, or lower the goal", level == "node" ? "on" : "in",
+                                text::counted(count + 1, level))};
 }
 
 std::vector<text::Finding> check(const Facts& facts) {

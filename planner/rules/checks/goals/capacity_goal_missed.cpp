@@ -14,7 +14,7 @@ text::Finding unproved(const capacity::CapacityGoalJudged& judged, std::string_v
                   judged.worst
                       ? fmt::format(
                             "after the loss of {} the search found neither a placement nor a proof that there is none",
-                            text::enumerate(judged.worst->lost))
+                            text::enumerate(text::domain_names(judged.worst->lost)))
                       : "there are too many losses to check"},
       .help = "leave more room, or ask for fewer domains at once"};
 }
@@ -42,9 +42,9 @@ std::vector<text::Finding> check(const JudgedStack& judged) {
         fmt::format("the goal of room for every task after the loss of {}", text::counted(goal.count, goal.level));
     text::Finding finding{};
     if (!goal.met) {
-      finding.message = {
-          fmt::format("{} is missed", words),
-          fmt::format("without {} {}", text::enumerate(goal.worst->lost), capacity::bottlenecks_words(*goal.worst))};
+      finding.message = {fmt::format("{} is missed", words),
+                         fmt::format("without {} {}", text::enumerate(text::domain_names(goal.worst->lost)),
+                                     capacity::bottlenecks_words(*goal.worst))};
       finding.help = capacity::capacity_cure(judged.layout, *goal.worst);
     } else if (!goal.proved) {
       finding = unproved(goal, words);

@@ -20,7 +20,8 @@ text::Finding missed(const model::Topology& topology, const model::EdgeGoal& goa
     finding.help = fmt::format("give {} a home with a load balancer", first);
     return finding;
   }
-  finding.message += fmt::format("without {} no home serves {}", text::enumerate(judged.lost), dark);
+  finding.message +=
+      fmt::format("without {} no home serves {}", text::enumerate(text::domain_names(judged.lost)), dark);
   if (judged.homes > 0) {
     finding.message += fmt::format(", and no link can help: the homes of {} are in {}", first,
                                    text::counted(judged.homes, goal.level));
@@ -30,7 +31,7 @@ text::Finding missed(const model::Topology& topology, const model::EdgeGoal& goa
   finding.help = fmt::format(
       "link {} directly to a home that does not depend on {}, or name one more home; swarmplan report --format json "
       "lists every loss that leaves an edge dark",
-      first, text::join(judged.lost, " or "));
+      first, text::join(text::domain_names(judged.lost), " or "));
   return finding;
 }
 

@@ -34,7 +34,8 @@ text::Finding of_data_quorum(const Facts& facts, const application::MissedGoal& 
         "the goal",
         part.members.total - part.members.needs, text::counted(part.members.total, "member"), part.id);
   return {.message = {fmt::format("{} is missed", promise),
-                      data_quorum_lost(part, text::enumerate(missed.lost), outcome.left, outcome.by_choice())},
+                      data_quorum_lost(part, text::enumerate(text::domain_names(missed.lost)), outcome.left,
+                                       outcome.by_choice())},
           .where = goal.where,
           .place = missed.lost.size() == 1 ? missed.lost.front() : "",
           .help = std::move(fix)};
@@ -60,11 +61,11 @@ std::vector<text::Finding> check(const Facts& facts) {
     } else {
       finding.message = {
           fmt::format("{} is missed", promise),
-          fmt::format("losing {} leaves {} of {} managers{}, {} are needed", text::enumerate(result.witness),
-                      result.left, quorum.managers, result.parted ? " on the largest side, others cut off from it" : "",
-                      quorum.majority)};
+          fmt::format("losing {} leaves {} of {} managers{}, {} are needed",
+                      text::enumerate(text::domain_names(result.witness)), result.left, quorum.managers,
+                      result.parted ? " on the largest side, others cut off from it" : "", quorum.majority)};
       finding.help = result.parted ? fmt::format("join the sides with a link that does not pass through {}",
-                                                 text::enumerate(result.witness))
+                                                 text::enumerate(text::domain_names(result.witness)))
                                    : managers_fix(facts);
     }
     findings.push_back(std::move(finding));

@@ -3,6 +3,7 @@
 #include <set>
 
 #include "planner/analysis/application/part_words.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/wording/part_findings.hpp"
 
@@ -67,8 +68,8 @@ std::vector<text::Finding> check(const Facts& facts) {
   for (const application::Weakness& weak : facts.verdict.weaknesses) {
     const application::Part& part = *weak.hit.part;
     if (!weak.hit.outcome.stops() || part.votes() || missed.contains(&part)) continue;
-    text::Finding& finding =
-        findings.emplace_back(parts.of(weak.hit, weak.worst, application::any_of_names(weak.lost, " or ")));
+    text::Finding& finding = findings.emplace_back(
+        parts.of(weak.hit, weak.worst, application::any_of_names(text::domain_names(weak.lost), " or ")));
     finding.severity = text::Severity::warning;
     finding.same_as = same_rules(weak.hit);
     if (is_named_for_capacity(facts, weak.hit)) finding.place.clear();

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "planner/analysis/capacity/capacity_words.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/quorum_members.hpp"
 #include "planner/rules/rule.hpp"
 
@@ -16,10 +17,11 @@ text::Finding finding_of(const capacity::LevelCapacity& zones, const capacity::B
                              : zones.crowded > 1 ? fmt::format(" (or of one other {})", zones.level)
                                                  : "";
   std::string help = capacity::capacity_cure(judged.layout, *zones.most_crowded);
-  if (zones.crowded > 1 && zones.level == "zone" && zones.most_crowded->cure)
+  const std::optional<capacity::MoreNodes>& more = zones.most_crowded->cure;
+  if (zones.crowded > 1 && zones.level == "zone" && more && more->for_any_loss.empty())
     help += ". Then plan again, and repeat this for each zone whose loss still leaves too little room";
   const std::string lost =
-      judged.layout.has_layout() ? zones.most_crowded->lost.front() + others : "one of their nodes";
+      judged.layout.has_layout() ? text::domain_name(zones.most_crowded->lost.front()) + others : "one of their nodes";
   const std::string& name = bottleneck.services.front();
   return {.severity = text::Severity::warning,
           .message = fmt::format("after the loss of {}, {}", lost, capacity::bottleneck_words(bottleneck)),

@@ -6,6 +6,7 @@
 #include "planner/analysis/application/heartbeat_risk.hpp"
 #include "planner/analysis/failure/failover.hpp"
 #include "planner/base/docker/heartbeat.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::healthy_nodes_marked_down {
@@ -19,7 +20,8 @@ std::vector<text::Finding> check(const Facts& facts) {
   const std::optional<model::StatedTime>& stated = cluster.network.dispatcher_heartbeat;
   return {{.severity = risk->endangers_goal ? text::Severity::warning : text::Severity::info,
            .message = {fmt::format("{} takes {} managers at once",
-                                   domain.empty() ? "a loss that a goal names" : "losing " + domain, risk->managers),
+                                   domain.empty() ? "a loss that a goal names" : "losing " + text::domain_name(domain),
+                                   risk->managers),
                        fmt::format("with {} heartbeat of {:g} s, healthy nodes may find no other manager in time, and "
                                    "Swarm marks them Down and restarts their tasks",
                                    stated ? "a" : "the default", docker::heartbeat_of(cluster))},

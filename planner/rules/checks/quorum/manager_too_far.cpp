@@ -15,8 +15,8 @@ std::optional<text::Finding> far_after_loss(const Facts& facts) {
   const model::Place& place = facts.cluster.topology.places[slow->place];
   return text::Finding{
       .severity = text::Severity::warning,
-      .message = {fmt::format("without {} the round trip from {} to a majority of the managers takes {}", slow->lost,
-                              place.id, text::milliseconds(slow->commit_ms)),
+      .message = {fmt::format("without {} the round trip from {} to a majority of the managers takes {}",
+                              text::domain_name(slow->lost), place.id, text::milliseconds(slow->commit_ms)),
                   "the quorum is kept, but changes in a row pile up until they time out"},
       .where = place.where,
       .place = place.id,

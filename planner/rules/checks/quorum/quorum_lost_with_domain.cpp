@@ -22,8 +22,8 @@ text::Finding finding_of(const Facts& facts, std::string_view level, std::string
   const quorum::Quorum& quorum = *facts.quorum;
   const int left = quorum.managers - managers;
   return {.severity = severity_of_lost_quorum(facts.cluster, level),
-          .message = {fmt::format("losing {} leaves {} of {} managers, {} are needed", id, left, quorum.managers,
-                                  quorum.majority),
+          .message = {fmt::format("losing {} leaves {} of {} managers, {} are needed", text::domain_name(id), left,
+                                  quorum.managers, quorum.majority),
                       fmt::format("nothing can be deployed, scaled or restarted until {} {} back",
                                   quorum.majority - left, quorum.majority - left == 1 ? "is" : "are")},
           .where = where,
@@ -35,14 +35,15 @@ text::Finding finding_of(const Facts& facts, std::string_view level, std::string
 text::Finding tell_parting(const Facts& facts, const model::FailureDomain& domain, const quorum::DomainQuorum& result) {
   const quorum::Quorum& quorum = *facts.quorum;
   return {.severity = severity_of_lost_quorum(facts.cluster, domain.level),
-          .message = {fmt::format("losing {} leaves {} of {} managers and cuts them off from each other", domain.id,
-                                  result.left, quorum.managers),
+          .message = {fmt::format("losing {} leaves {} of {} managers and cuts them off from each other",
+                                  text::domain_name(domain.id), result.left, quorum.managers),
                       fmt::format("{} {} on the largest side, {} are needed, so nothing can be deployed, scaled or "
                                   "restarted until it is back",
                                   result.side, result.side == 1 ? "is" : "are", quorum.majority)},
           .where = domain.where,
           .place = domain.id,
-          .help = fmt::format("add a link between two of the sides that does not pass through {}", domain.id)};
+          .help = fmt::format("add a link between two of the sides that does not pass through {}",
+                              text::domain_name(domain.id))};
 }
 
 /// For a domain with every manager. Other rules report a zone, and a single manager.

@@ -1,0 +1,49 @@
+// Names the largest losses that a report has checked, for the sentences that say what survives.
+#include <fmt/format.h>
+
+#include "planner/base/text/wording.hpp"
+#include "planner/output/report/verdict/verdict_sections.hpp"
+
+namespace planner::report {
+namespace {
+
+constexpr std::size_t kGroupsNamed = 3;
+
+/// Returns the largest geographical level, and then each kind of custom failure domain.
+std::vector<std::string> largest_levels(const ReportContext& context) {
+  std::vector<std::string> levels{"node"};
+  for (const LevelLosses& level : context.verdict.levels) {
+    if (context.facts.cluster.topology.domains[level.domains.front().first].place)
+      levels.front() = level.level;
+    else
+      levels.push_back(level.level);
+  }
+  return levels;
+}
+
+}  // namespace
+
+std::string largest_losses(const ReportContext& context) {
+  return "one " + text::join(largest_levels(context), " or ");
+}
+
+std::vector<std::string> group_names(const model::Topology& topology) {
+  std::vector<std::string> names;
+  for (const model::FailureDomain& domain : topology.domains)
+    if (domain.level == "group") names.push_back(text::domain_name(domain.id));
+  if (names.size() < 2 || names.size() > kGroupsNamed) names.clear();
+  return names;
+}
+
+std::string largest_losses_by_name(const ReportContext& context, std::string_view any,
+                                   std::string (*spell)(std::string_view)) {
+  const auto spelled = [&](const std::string& words) { return spell == nullptr ? words : spell(words); };
+  std::vector<std::string> levels = largest_levels(context);
+  const std::vector<std::string> groups = group_names(context.facts.cluster.topology);
+  if (levels.front() != "group" || groups.empty()) return spelled(std::string(any) + largest_losses(context));
+  levels.erase(levels.begin());
+  const std::string others = levels.empty() ? "" : fmt::format(", or of {}one {}", any, text::join(levels, " or "));
+  return text::join(groups, spelled(" or ")) + spelled(others);
+}
+
+}  // namespace planner::report
