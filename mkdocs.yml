@@ -37,7 +37,9 @@ nav:
       - Add your services: docs/services.md
       - Check it in CI: docs/ci.md
       - Deploy: docs/deploying.md
+      - Back up and restore data: docs/data.md
       - Change the cluster: docs/changes.md
+      - Add a region: docs/add-region.md
       - Recover from an outage: docs/outage.md
   - Advanced:
       - Replicated databases:
@@ -50,6 +52,7 @@ nav:
           - Operate Redis: examples/recipes/redis/OPERATIONS.md
           - Traefik: examples/recipes/traefik/README.md
       - Several stacks and environments: docs/stacks.md
+      - Run without a Swarm: docs/without-swarm.md
       - Check a running Swarm: docs/running-swarm.md
       - Machines: docs/machines.md
       - Network: docs/network.md
@@ -70,7 +73,8 @@ nav:
       - Spec: docs/spec.md
       - Rules: docs/rules.md
       - Compose files: docs/compose.md
-      - The deploy and the plan: docs/scripts.md
+      - Deploy reference: docs/scripts.md
+      - The plan folder: docs/plan.md
       - Lint: docs/lint.md
       - Files: docs/files.md
       - Data quorums: docs/data-quorums.md

@@ -226,6 +226,8 @@ void report_unknown_key(Decoder& decoder, const Item& item, const std::string& t
         "unknown-key", item.where, unknown,
         fmt::format("to build on another spec, write extends = \"{}\" as the first line, above all tables",
                     text::shortened(path)));
+  if (table == "stack" && item.key == "services")
+    return decoder.error("unknown-key", item.where, unknown, "write each service as a table [services.NAME]");
   if (table == "stack" && item.value->is_table())
     return decoder.error("unknown-key", item.where, unknown,
                          fmt::format("for one of several stacks, write [stacks.{}]", item.key));

@@ -1,4 +1,4 @@
-// These come from running the code of Appwrite 1.9.6; docs/evidence.md says how.
+// These come from running the code of Appwrite 1.9.6.
 #include "planner/input/stackfile/appwrite_pitfalls.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Prints deploy.json. docs/scripts.md describes its format.
+// Prints deploy.json. docs/plan.md describes its format.
 #include <nlohmann/json.hpp>
 
 #include "planner/output/languages/json_text.hpp"

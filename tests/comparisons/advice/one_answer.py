@@ -315,6 +315,8 @@ class Specs(InOwnFolder):
         for wrong in ("[stack.shop]\nfiles", "[stacks]\nshop", "[[stacks]]\nfiles"):
             write("cluster.toml", f'{NODES}{wrong} = "stack.yml"\n')
             self.assertIn("write [stacks.", words("lint", codes=(2,)))
+        write("cluster.toml", f'{NODES}[stack]\nservices.web.image = "nginx:1.27"\n')
+        self.assertIn("write each service as a table [services.NAME]", words("lint", codes=(2,)))
 
 
 if __name__ == "__main__":

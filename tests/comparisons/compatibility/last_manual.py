@@ -1,9 +1,11 @@
 """last_manual.py SWARMPLAN: follows the manual of the last release, from the git history, with this build.
 
-Each command that needs no Swarm must end with the exit code that it had. Its words may change.
+Each command that needs no Swarm must end with the exit code that it had. Its words may change. Each other command
+must be accepted, or name what replaces it.
 """
 import contextlib
 import pathlib
+import re
 import shutil
 import subprocess
 import sys
@@ -33,6 +35,20 @@ EXIT_CODES = {
 }
 # The changelog names these rules, which stop an example.
 STOPPED_BY = {"examples/compose/shop.toml": "volume-left-behind"}
+# For each removed argument, the refusal has the first text, and the changelog has the second.
+REMOVED = {
+    "migrate .*--format sh": ("swarmplan migrate --apply", "`migrate --format sh` is gone"),
+    "maintain .*--format sh": ("swarmplan maintain --apply", "`maintain --format sh` is gone"),
+    "drift .*--format sh": ("it names the command", "`drift --format sh` is gone"),
+    "--strict ": ("CHANGELOG.md", "`--strict` and `--allow stale` are gone"),
+}
+CHANGELOG = (DOCS.parent / "CHANGELOG.md").read_text(encoding="utf-8")
+
+
+def commands_without_output(page):
+    """Returns the calls of the program in the blocks that manual_tasks.py does not run."""
+    texts = [text for language, text in blocks_of(page) if language in ("sh", "console", "yaml")]
+    return re.findall(r"^(?:\$ | *- )?((?:\w+=\S+ )?(?:swarmplan |plan/deploy.sh|plan/labels.sh).*)", "".join(texts), re.M)
 
 
 class LastManual(unittest.TestCase):
@@ -52,6 +68,23 @@ class LastManual(unittest.TestCase):
                 codes |= {(page, command): done.returncode for command, done in runs if done.returncode != 0}
         self.assertEqual(codes, EXIT_CODES)
 
+    def test_each_other_command_is_accepted_or_leads_to_the_changelog(self):
+        pages = [(self.release / f"docs/{page}.md").read_text(encoding="utf-8") for page in PAGES]
+        commands = sorted({command for page in pages for command in commands_without_output(page)})
+        blocks = [("text", f"$ {command}\n") for command in ["swarmplan init", "swarmplan plan", *commands]]
+        refused = set()
+        with tempfile.TemporaryDirectory() as folder, contextlib.chdir(folder):
+            for command, _, done in follow(blocks, SWARMPLAN):
+                with self.subTest(command):
+                    self.assertLessEqual(done.returncode, 3, done.stdout)
+                    removed = next((pattern for pattern in REMOVED if re.search(pattern, command)), None)
+                    self.assertEqual("Try swarmplan" in done.stdout, removed is not None, done.stdout)
+                    if removed:
+                        refused.add(removed)
+                        self.assertIn(REMOVED[removed][0], done.stdout)
+                        self.assertIn(REMOVED[removed][1], CHANGELOG)
+        self.assertEqual(refused, set(REMOVED))
+
     def test_each_example_is_planned(self):
         specs = sorted(path for path in self.release.glob("examples/**/*.toml") if path.name != "base.toml")
         self.assertTrue(specs)
@@ -63,7 +96,7 @@ class LastManual(unittest.TestCase):
                 self.assertEqual(done.returncode, 1 if rule else 0, done.stderr)
                 if rule:
                     self.assertIn(f"[{rule}]", done.stderr)
-                    self.assertIn(f"`{rule}` stops", (DOCS.parent / "CHANGELOG.md").read_text(encoding="utf-8"))
+                    self.assertIn(f"`{rule}` stops", CHANGELOG)
 
 
 ARCHIVE = subprocess.run(["git", "-C", DOCS.parent, "archive", RELEASE, "README.md", "docs", "examples"],

@@ -90,7 +90,7 @@ class Registry:
             return connection.connect_ex((host, int(port))) == 0
 
     def push(self, name, script=SERVER, volume=""):
-        """Pushes BusyBox with a new text in /version, and leaves no copy on the manager."""
+        """Pushes BusyBox with a new text in /version and /www/version, and leaves no copy on the manager."""
         self.pushes += 1
         image, archive = f"{REGISTRY}/{name}", io.BytesIO()
         self.versions[image] = f"build-{self.pushes}"
@@ -100,9 +100,10 @@ class Registry:
                 link = tarfile.TarInfo(f"bin/{program}")
                 link.type, link.linkname = tarfile.SYMTYPE, "busybox"
                 files.addfile(link)
-            version = tarfile.TarInfo("version")
-            version.size = len(self.versions[image])
-            files.addfile(version, io.BytesIO(self.versions[image].encode()))
+            for path in "version", "www/version":
+                version = tarfile.TarInfo(path)
+                version.size = len(self.versions[image])
+                files.addfile(version, io.BytesIO(self.versions[image].encode()))
         changes = ["-c", "CMD " + json.dumps(["/bin/sh", "-c", script])]
         changes += ["-c", f"VOLUME {volume}"] if volume else []
         docker("import", *changes, "-", image, data=archive.getvalue())

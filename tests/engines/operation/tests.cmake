@@ -28,6 +28,12 @@ add_script_test(tasks_of_manual PART engines MINUTES 8 NEEDS newer_engine
   COMMAND ${IN_LAB} ${NEWER_ENGINE} ${PYTHON} ${CMAKE_CURRENT_LIST_DIR}/tasks_of_manual.py ${SWARMPLAN})
 add_script_test(from_compose PART applications MINUTES 8 NEEDS newer_engine saved_images
   COMMAND ${IN_LAB} --no-swarm ${NEWER_ENGINE} ${PYTHON} ${CMAKE_CURRENT_LIST_DIR}/from_compose.py ${SWARMPLAN} ${IMAGES})
+set(PAGE ${PYTHON} ${CMAKE_CURRENT_LIST_DIR}/pages_in_lab.py ${SWARMPLAN})
+add_script_test(manual_readme PART engines COMMAND ${IN_LAB} ${NEWER_ENGINE} ${PAGE} readme)
+add_script_test(manual_data PART engines MINUTES 3 NEEDS saved_images COMMAND ${IN_LAB} ${NEWER_ENGINE} ${PAGE} data ${IMAGES})
+foreach(page add_region without_swarm)
+  add_script_test(manual_${page} PART engines COMMAND ${IN_LAB} --no-swarm ${NEWER_ENGINE} ${PAGE} ${page})
+endforeach()
 foreach(seed 1 2 3 4)
   add_script_test(months_of_operation_${seed} PART second-engine MINUTES 35 NEEDS newer_engine
     COMMAND ${IN_LARGE_LAB} ${NEWER_ENGINE} ${MONTHS} ${seed} 50)

@@ -33,6 +33,11 @@ TEST_CASE("the group us does not read as a pronoun") {
     }
 }
 
+TEST_CASE("a verdict does not name a group of edges, whose loss it has not judged") {
+  const std::string words = in_one_line(run({"report", repository("examples/balanced.toml")}));
+  CHECK(words.find(R"(Result: survives the loss of "eu" or "us".)") != std::string::npos);
+}
+
 TEST_CASE("a verdict names a few groups, because the spec does not have that word") {
   const std::string spec = std::string(kTwoGroups) + "[asia.east]\na = { managers = 1, workers = 2 }\n";
   const std::string words = in_one_line(run({"report", "-"}, spec));

@@ -120,8 +120,8 @@ TEST_CASE("Docker's own table is safe in every zone") {
 TEST_CASE("the help names the necessary changes, with numbers") {
   const std::vector<text::Finding> two = only(judge(documents_layout()), rule);
   REQUIRE(two.size() == 2);
-  CHECK(two[0].help.find("run 7 managers: 3 in eu, 3 in us and 1 at a new site") != std::string::npos);
-  CHECK(two[0].help.find("the Swarm then survives the loss of us or eu") != std::string::npos);
+  CHECK(two[0].help.find("run 7 managers: 3 in \"eu\", 3 in \"us\" and 1 at a new site") != std::string::npos);
+  CHECK(two[0].help.find("the Swarm then survives the loss of \"us\" or \"eu\"") != std::string::npos);
   const std::vector<text::Finding> three = only(judge(layout({{"fra.a", 3}, {"fra.b", 1}, {"fra.c", 1}})), rule);
   REQUIRE(three.size() == 1);
   CHECK(three[0].help.find("move one manager from fra.a to fra.b") != std::string::npos);

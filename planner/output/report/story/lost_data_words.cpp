@@ -94,7 +94,7 @@ std::string joint_data_cell(const rules::Facts& facts, std::string_view level) {
 }
 
 std::string lost_data_cell(const PartsLosing& parts) {
-  constexpr std::pair<Clause, std::string_view> kAmounts[] = {{kAll, "all data of"},
+  constexpr std::pair<Clause, std::string_view> kAmounts[] = {{kAll, "all data in"},
                                                               {kAllOfTasks, "part of the data of"},
                                                               {kRecent, "the last writes of"},
                                                               {kUnknown, "unknown for"}};

@@ -30,7 +30,7 @@ PartsLosing parts_at_risk(const rules::Facts& facts, std::string_view level);
 /// of one level.
 PartsLosing parts_at_risk(const rules::Facts& facts, const std::vector<model::DomainIndex>& domains);
 
-/// Returns the text of a table cell, such as "all data of db; the last writes of redis", or "none".
+/// Returns the text of a table cell, such as "all data in db; the last writes of redis", or "none".
 std::string lost_data_cell(const PartsLosing& parts);
 
 /// Returns the table cell for losing several domains of the level at once. If the loss of one domain can already take

@@ -27,10 +27,11 @@ std::string largest_losses(const ReportContext& context) {
   return "one " + text::join(largest_levels(context), " or ");
 }
 
-std::vector<std::string> group_names(const model::Topology& topology) {
+std::vector<std::string> group_names(const model::Topology& topology, const std::vector<model::DomainIndex>& domains) {
   std::vector<std::string> names;
-  for (const model::FailureDomain& domain : topology.domains)
-    if (domain.level == "group") names.push_back(text::domain_name(domain.id));
+  for (const model::DomainIndex index : domains)
+    if (const model::FailureDomain& domain = topology.domains[index]; domain.level == "group")
+      names.push_back(text::domain_name(domain.id));
   if (names.size() < 2 || names.size() > kGroupsNamed) names.clear();
   return names;
 }
@@ -39,7 +40,10 @@ std::string largest_losses_by_name(const ReportContext& context, std::string_vie
                                    std::string (*spell)(std::string_view)) {
   const auto spelled = [&](const std::string& words) { return spell == nullptr ? words : spell(words); };
   std::vector<std::string> levels = largest_levels(context);
-  const std::vector<std::string> groups = group_names(context.facts.cluster.topology);
+  std::vector<model::DomainIndex> checked;
+  for (const LevelLosses& level : context.verdict.levels)
+    for (const auto& [domain, hits] : level.domains) checked.push_back(domain);
+  const std::vector<std::string> groups = group_names(context.facts.cluster.topology, checked);
   if (levels.front() != "group" || groups.empty()) return spelled(std::string(any) + largest_losses(context));
   levels.erase(levels.begin());
   const std::string others = levels.empty() ? "" : fmt::format(", or of {}one {}", any, text::join(levels, " or "));

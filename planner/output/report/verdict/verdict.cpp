@@ -371,7 +371,9 @@ Section unread_section(const rules::Facts& facts, Length length) {
 Survived managers_survive(const Outlook& outlook) {
   int most = 0;
   std::vector<std::string> losses;
-  const std::vector<std::string> groups = group_names(outlook.cluster.topology);
+  std::vector<model::DomainIndex> checked;
+  for (const quorum::DomainQuorum& entry : outlook.quorum.domains) checked.push_back(entry.domain);
+  const std::vector<std::string> groups = group_names(outlook.cluster.topology, checked);
   int outer = 0;  // an inner level is named only if more of it may be lost
   for (const quorum::LevelQuorum& level : outlook.quorum.levels) {
     const bool place =
@@ -380,14 +382,14 @@ Survived managers_survive(const Outlook& outlook) {
     if (place) outer = level.survives;
     most = level.survives;
     if (level.level == "group" && level.survives == 1 && !groups.empty())
-      losses.push_back(text::join(groups, " or "));
+      losses.insert(losses.end(), groups.begin(), groups.end());
     else
       losses.push_back(fmt::format("any {} {}", text::number_word(level.survives),
                                    level.survives == 1 ? level.level : text::plural(level.level)));
   }
   if (const int nodes = outlook.quorum.tolerated; losses.empty() && nodes > 0)
     return {fmt::format("any {} {}", text::number_word(nodes), nodes == 1 ? "node" : "nodes"), nodes};
-  return {fmt::to_string(fmt::join(losses, ", or of ")), most};
+  return {text::join(losses, " or "), most};
 }
 
 Section verdict_section(const ReportContext& survey) {

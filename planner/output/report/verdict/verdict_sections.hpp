@@ -79,9 +79,9 @@ bool has_node_names(const ReportContext& context, const Weakness& weak);
 /// (such as provider).
 std::string largest_losses(const ReportContext& context);
 
-/// Returns the names of the groups for a sentence, because a spec does not have the word "group". The result is empty
-/// if there are fewer than two groups, or too many to name.
-std::vector<std::string> group_names(const model::Topology& topology);
+/// Returns the names of the groups among these domains, because a spec does not have the word "group". The result is
+/// empty if there are fewer than two groups, or too many for a sentence.
+std::vector<std::string> group_names(const model::Topology& topology, const std::vector<model::DomainIndex>& domains);
 
 /// Returns largest_losses as the object of "the loss of", with `any` before it: "any one region". A few groups are
 /// named instead. `spell` is applied to all words but the names.
@@ -149,7 +149,7 @@ std::vector<std::string> conditions_of_goals(const ReportContext& context);
 /// Returns the same for all losses, without the conditions that follow the headline on the goals.
 std::vector<std::string> conditions_beyond_goals(const ReportContext& context, bool with_heartbeat = true);
 
-/// "any one region, or of any two zones"; empty if the managers survive no loss.
+/// "any one region or any two zones"; empty if the managers survive no loss.
 struct Survived {
   std::string words;
   int most = 0;  // domains at once, of the last level that is named

@@ -85,9 +85,10 @@ TEST_CASE("every finding on the managers of the documents' layout gives the same
   }
   CHECK(rules.size() == 4);
   REQUIRE(fixes.size() == 1);
-  CHECK(fixes.begin()->starts_with("run 7 managers: 3 in eu, 3 in us and 1 at a new site"));
+  CHECK(fixes.begin()->starts_with("run 7 managers: 3 in \"eu\", 3 in \"us\" and 1 at a new site"));
   CHECK(suggested_text(read_file(file)).find(fixes.begin()->substr(1)) != std::string::npos);
-  CHECK(run({"report", file}).out.find("Run 7 managers: 3 in eu, 3 in us and 1 at a new site") != std::string::npos);
+  CHECK(run({"report", file}).out.find("Run 7 managers: 3 in \"eu\", 3 in \"us\" and 1 at a new site") !=
+        std::string::npos);
 }
 
 TEST_CASE("suggest changes only what it must, in each notation") {

@@ -84,10 +84,10 @@ TEST_CASE("1-1-1 to 2-2-1 has one exposed state") {
   CHECK(json["steps"][0]["exposed"] == Json{"eu.a"});
   CHECK(says(from, to,
              "EXPOSED: 4 managers. The Swarm survives the loss of 1 manager. "
-             "It loses its quorum if eu or eu.a fails."));
+             "It loses its quorum if \"eu\" or eu.a fails."));
   CHECK(says(from, to,
              "5 managers. The Swarm survives the loss of 2 managers, or of any one zone. "
-             "It loses its quorum if eu fails"));
+             "It loses its quorum if \"eu\" fails"));
 }
 
 TEST_CASE("one manager of 2-2-1 is replaced in four steps, with a worker that helps") {

@@ -234,7 +234,7 @@ TEST_CASE_FIXTURE(Files, "the columns of a table of places are used, named or re
         "host,zone,site\nm1,a,\nm2,a,\nm3,b,\n", "hôte;région;zone\nm1;a;x\nm2;a;y\nm3;b;z\n",
         ",host,zone,\n0,m1,a\n1,m2,a,new\n2,m3,b\n", "|host|zone|\n|-|-|\n|`m1`|**a**|\n|`m2`|a|\n|`m3`|b|\n",
         "host,zone\nm1.example,a\nm2.example,a (moved in May)\nm3.example,b\n"})
-    CHECK_MESSAGE(has(placed(table).out, "THE SWARM LOSES ITS QUORUM IF a FAILS"), table, placed(table).err);
+    CHECK_MESSAGE(has(placed(table).out, "THE SWARM LOSES ITS QUORUM IF \"a\" FAILS"), table, placed(table).err);
   CHECK(has(placed("HOST OS ZONE NOTE\nm1 Debian a\nm2 Ubuntu 24.04 a\nm3 Debian b\n").err, "places.csv:2:1: error"));
   CHECK(
       has(placed("host  zone  ip\nm1    a     x\nm2    a y\nm3    b     z\n").err, "line 3 does not show which value"));

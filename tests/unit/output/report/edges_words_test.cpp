@@ -56,7 +56,7 @@ bool has(const std::string& text, const std::string& part) { return text.find(pa
 TEST_CASE("the report names the loss that leaves an edge dark, and the longest way after a loss") {
   const std::string text = said({"report", "--details"});
   CAPTURE(text);
-  CHECK(has(text, "Losing us cuts off pop.ams; no smaller loss does."));
+  CHECK(has(text, "Losing \"us\" cuts off pop.ams; no smaller loss does."));
   CHECK(has(text, "Without us.iad, pop.ams is 90 ms from us.sfo, more than edge\\_rtt allows (50 ms)."));
 }
 

@@ -53,7 +53,7 @@ LOSING ONE NODE MAY STOP THE APPLICATION. Swarm then restarts db without its
 data.
 
   if you lose   application  data at risk
-  any one node  may stop     all of db
+  any one node  may stop     all data in db
 
 What to change
   Replace db with a PostgreSQL cluster, or with a managed database. Until then,
@@ -142,7 +142,8 @@ TEST_CASE("a row names only the data that its own loss can take") {
   const std::string report = GivenStack::words({"report", "cluster.toml"});
   CHECK(has(report, "LOSING a1 STOPS THE APPLICATION. db is pinned to the node that has its data"));
   CHECK(has(report,
-            "any one node STOPS if a1 ok 5 of 6 all of db fails fra.a STOPS ok, 2 of 3 4 of 6 all of db fra.b or fra.c "
+            "any one node STOPS if a1 ok 5 of 6 all data in db fails fra.a STOPS ok, 2 of 3 4 of 6 all data in db "
+            "fra.b or fra.c "
             "recovers ok, 2 of 3 4 of 6 none"));
   CHECK(has(report, "Result: stops if a1 fails"));
 }

@@ -15,7 +15,8 @@ TEST_CASE("the Markdown report has the content of the text report, with tables a
   const std::string text = report::emit_details_markdown(report);
   CHECK(contains(text, "# test\n\nFrom `centralized.toml`\n\n"));
   CHECK(contains(
-      text, "**THE SWARM LOSES ITS QUORUM IF us OR eu FAILS:** 6 of 12 managers are left, and 7 are needed. The"));
+      text,
+      "**THE SWARM LOSES ITS QUORUM IF \"us\" OR \"eu\" FAILS:** 6 of 12 managers are left, and 7 are needed. The"));
   CHECK(contains(text, "| if you lose | managers | ingress |\n| --- | --- | --- |\n"));
   CHECK(contains(text, "| any three zones | NO QUORUM in 4 of 56 cases | works, 5 of 8 |\n"));
   CHECK_FALSE(contains(text, "--format json"));

@@ -28,7 +28,7 @@ report::Report decentralized() {
 
 TEST_CASE("decentralized: no quorum, and a table of losses") {
   const std::string text = report::emit_report_text(decentralized());
-  CHECK(says(text, "THE LOAD BALANCERS AND THE SERVICE HOSTS SURVIVE THE LOSS OF us OR eu."));
+  CHECK(says(text, "THE LOAD BALANCERS AND THE SERVICE HOSTS SURVIVE THE LOSS OF \"us\" OR \"eu\"."));
   CHECK(says(text, "any one zone works, 7 of 8 works, 70 of 80"));
   CHECK(says(text, "any one region works, 6 of 8 works, 60 of 80"));
   CHECK(says(text, "us or eu works, 4 of 8 works, 40 of 80"));

@@ -50,8 +50,8 @@ TEST_CASE("the documents' layout: the verdict, the table, what to change, what w
   CAPTURE(text);
   const std::vector<std::string> lines = lines_of(text);
   CHECK(lines[0] == "centralized                                  examples/documents/centralized.toml");
-  CHECK(lines[2] == "THE SWARM LOSES ITS QUORUM IF us OR eu FAILS: 6 of 12 managers are left, and 7");
-  CHECK(lines[3] == "are needed. The Swarm survives the loss of any one region, or of any two zones.");
+  CHECK(lines[2] == "THE SWARM LOSES ITS QUORUM IF \"us\" OR \"eu\" FAILS: 6 of 12 managers are left, and");
+  CHECK(lines[3] == "7 are needed. The Swarm survives the loss of any one region or any two zones.");
   CHECK(says(text, "any one zone ok, at least 10 of 12 works, 7 of 8"));
   CHECK(says(text, "any two zones ok, at least 8 of 12 works, 6 of 8"));
   CHECK(says(text, "any three zones NO QUORUM in 4 of 56 cases works, 5 of 8"));
@@ -59,7 +59,7 @@ TEST_CASE("the documents' layout: the verdict, the table, what to change, what w
   CHECK(says(text, "any two regions NO QUORUM, 6 of 12 works, 4 of 8"));
   CHECK(says(text, "us or eu NO QUORUM, 6 of 12 works, 4 of 8"));
   CHECK(says(report::emit_details_text(documents()), "Two groups are never enough"));
-  CHECK(says(text, "Run 7 managers: 3 in eu, 3 in us and 1 at a new site"));
+  CHECK(says(text, "Run 7 managers: 3 in \"eu\", 3 in \"us\" and 1 at a new site"));
   CHECK(says(text, "Not checked: services, data, links, latency, failure rates and capacity."));
 }
 
@@ -81,7 +81,7 @@ TEST_CASE("the documents' layout in detail: the figures, and what to do, with ho
   CHECK(says(text, "The Swarm has 12 managers and needs 7, so 5 may be down. 11 managers would tolerate as many."));
   CHECK(says(text, "The Swarm loses its quorum if any of these sets of three zones fails: "
                    "eu.north.az-3, eu.south.az-1 and us.east.az-1;"));
-  CHECK(says(text, "If the network between us and eu is partitioned, neither side keeps the quorum."));
+  CHECK(says(text, "If the network between \"us\" and \"eu\" is partitioned, neither side keeps the quorum."));
   CHECK(contains(text, "`docker node ls` on a manager says: The swarm does not have a leader."));
   CHECK(says(text,
              "One more manager is enough. Start any one of these, or make it reachable again: "
@@ -90,7 +90,7 @@ TEST_CASE("the documents' layout in detail: the figures, and what to do, with ho
   CHECK(says(text,
              "2. Only if all six are lost permanently, on ONE of the remaining managers: "
              "docker swarm init --force-new-cluster --advertise-addr ITS-IP:2377 "
-             "Without us, run it on eu-north-az-1-manager-1. Without eu, run it on us-west-az-1-manager-1. "
+             "Without \"us\", run it on eu-north-az-1-manager-1. Without \"eu\", run it on us-west-az-1-manager-1. "
              "Switch the lost managers off first"));
   CHECK(says(text, "Then `docker info` on the other five must say Swarm: active."));
 }
@@ -114,10 +114,10 @@ TEST_CASE("the command has the addresses of the spec, each with its host") {
   const std::string text = report::emit_details_text(report);
   CHECK_FALSE(contains(text, "ITS-IP"));
   CHECK(says(text,
-             "Without us, on eu-north-az-1-manager-1: docker swarm init --force-new-cluster --advertise-addr "
+             "Without \"us\", on eu-north-az-1-manager-1: docker swarm init --force-new-cluster --advertise-addr "
              "10.0.0.50:2377"));
   CHECK(says(text,
-             "Without eu, on us-west-az-1-manager-1: docker swarm init --force-new-cluster --advertise-addr "
+             "Without \"eu\", on us-west-az-1-manager-1: docker swarm init --force-new-cluster --advertise-addr "
              "10.0.0.0:2377"));
   CHECK(widest(text) <= 80);
 }

@@ -1,0 +1,157 @@
+"""pages_in_lab.py SWARMPLAN PAGE [IMAGES]: follows a page of the manual on real engines, over real ssh. It compares the
+output with the page, and checks what each step has done. Run it with in_lab; tests.cmake has the lab of each page.
+
+The page data needs IMAGES, the archive of save_images with a real PostgreSQL. Every other image is BusyBox.
+"""
+import os
+import pathlib
+import re
+import shutil
+import sys
+
+import lab
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "comparisons/advice"))
+from manual_pages import DOCS, apply_block, blocks_of, commands_of, shows  # noqa: E402
+
+IN_LAB = {"registry.example": lab.REGISTRY, "postgres:17": f"{lab.REGISTRY}/postgres:17", "10.0.1.": "192.168.77."}
+SPEC = pathlib.Path("cluster.toml")
+
+
+def sections_of(page, names):
+    """Returns the sections by their headings, with the lab's names. The text before the first heading has the key ""."""
+    text = (DOCS / page).read_text(encoding="utf-8")
+    for old, new in (names | IN_LAB).items():
+        text = text.replace(old, new)
+    return dict(section.split("\n", 1) for section in f"\n{text}".split("\n## "))
+
+
+def run(command, code=0):
+    ended, output = lab.run("sh", "-c", command)
+    print(f"$ {command}\n{output}", flush=True)
+    assert ended == code, ended
+    if line := re.search('swarm_id = "[a-z0-9]+"', output):
+        SPEC.write_text(f"cluster.{line[0]}\n{SPEC.read_text()}")
+    return output
+
+
+def follow(section):
+    for language, text in blocks_of(section):
+        if text.startswith("# "):
+            apply_block(language, text)
+        for command, excerpt in commands_of(text):
+            if variable := re.fullmatch(r"(\w+)=\$\((.*)\)", command):
+                os.environ[variable[1]] = run(variable[2]).strip()
+                continue
+            # The name of the lab's registry makes a line wrap.
+            output = re.sub(r"->\s+", "-> ", run(command))
+            assert shows(output, excerpt), f"The page shows what was not printed:\n{excerpt}"
+
+
+def task_of(service):
+    (task,) = lab.containers()[service]
+    return task
+
+
+def readme(registry):
+    """The lab has four nodes, and not the hundred of the page."""
+    for name in "shop:1.0", "shop:1.1", "postgres:17":
+        registry.push(name)
+    sections = sections_of("../README.md", {"us-west-az-1-worker-1": "a"})
+    for heading in "See what a layout survives", "Check a Compose file", "Lint in CI":
+        for language, text in blocks_of(sections[heading]):
+            if text.startswith("# "):
+                apply_block(language, text)
+    SPEC.write_text(SPEC.read_text().partition("[us.west]")[0] + lab.layout())
+    plain, _, with_swarmplan = sections["Deploy"].partition("`swarmplan deploy`")
+    run("set -e\n" + next(text for language, text in blocks_of(plain) if language == "sh"))
+    os.environ["POSTGRES_PASSWORD"] = "change-me"
+    run("swarmplan deploy --wait")
+    SPEC.write_text(f'cluster.swarm_id = "{lab.swarm_id()}"\n{SPEC.read_text()}')
+    database = task_of("shop_db")
+    follow(with_swarmplan)
+    assert task_of("shop_db") == database and database[0] == "a"
+    newest = registry.versions[f"{lab.REGISTRY}/shop:1.1"]
+    assert {lab.inside(task, "cat /version") for task in lab.containers()["shop_web"]} == {newest}
+
+
+def ask(statement):
+    return lab.inside(task_of("shop_db"), f'psql -U postgres -qAt -h 127.0.0.1 -c "{statement}" "password=change-me"')
+
+
+def check_database(sections):
+    lab.wait_for("the database", lambda: ask("select 1") == "1")
+    ask("create table marks (mark text); insert into marks values ('saved')")
+    follow(sections["Run a command in a container"])
+    follow(sections["Back up a database"])
+    ask("update marks set mark = 'damaged'")
+    assert ask("select mark from marks") == "damaged"
+    follow(sections["Restore a database"])
+    assert ask("select mark from marks") == "saved"
+
+
+def check_volume(sections):
+    lab.inside(task_of("shop_web"), "echo saved >/uploads/.mark; busybox chown 33:33 /uploads/.mark")
+    follow(sections["Back up a volume"])
+    lab.inside(task_of("shop_web"), "echo damaged >/uploads/.mark; echo later >/uploads/later")
+    follow(sections["Restore a volume"])
+    state = "cat /uploads/.mark; busybox ls -A /uploads; busybox stat -c %u /uploads/.mark"
+    assert lab.inside(task_of("shop_web"), state).split() == ["saved", ".mark", "33"]
+
+
+def check_filled_volume(section, first, second):
+    """Without the release in its name, the volume keeps the files of the first image."""
+    follow(section)
+    assert lab.inside(task_of("assets_web"), "cat /www/version") == second
+    lab.remove_stack("assets")
+    pinned = "      placement: {constraints: [node.hostname == c]}\n      labels:"
+    follow(section.replace("_static_${TAG}", "_static").replace("      labels:", pinned))
+    assert lab.inside(task_of("assets_web"), "cat /version; echo; cat /www/version").split() == [second, first]
+
+
+def data(registry):
+    builds = [registry.versions[registry.push(name)] for name in ("web:1", "web:2")]
+    lab.docker("load", "--input", sys.argv[3], on="b")
+    lab.docker("tag", "shell:local", "busybox", on="b")
+    lab.docker("tag", "postgres:17", IN_LAB["postgres:17"], on="b")
+    lab.docker("push", IN_LAB["postgres:17"], on="b")
+    sections = sections_of("data.md", {"ssh://node-a": "ssh://deploy@10.0.1.2", "ssh://node-b": "ssh://deploy@10.0.1.3",
+                                       "node-m": "m", "node-a": "a", "node-b": "b"})
+    follow(sections[""])
+    check_database(sections)
+    check_volume(sections)
+    check_filled_volume(sections["Update files that an image puts into a volume"], *builds)
+
+
+def add_region(registry):
+    registry.push("web:1")
+    sections = sections_of("add-region.md", {"fra-1": "m", "fra-2": "a", "ams-1": "b", "par-1": "c"})
+    follow(sections[""])
+    run("swarmplan plan && plan/bootstrap.sh --user deploy && swarmplan deploy")
+    follow(sections["Plan it"])
+    follow(sections["Apply it"])
+    assert sorted(lab.docker("node", "ls", "-f", "role=manager", "--format", "{{.Hostname}}").split()) == ["b", "c", "m"]
+    run("swarmplan drift --live")
+    assert "survives the loss of one region" in run("swarmplan report --live -q")
+
+
+def without_swarm(registry):
+    plugins = lab.HOME / ".docker/cli-plugins"
+    plugins.parent.mkdir(exist_ok=True)
+    plugins.symlink_to(pathlib.Path(shutil.which("docker")).parents[1] / "libexec/docker/cli-plugins")
+    builds = [registry.versions[registry.push(name)] for name in ("web:1", "web:2")]
+    sections = sections_of("without-swarm.md", {})
+    follow(sections[""])
+    for heading, build in zip(("Start the services", "Release a new version"), builds):
+        follow(sections[heading])
+        assert [lab.inside((host, "shop-web-1"), "cat /version") for host in "ac"] == [build, build]
+
+
+def main():
+    lab.install(sys.argv[1])
+    (lab.HOME / "project").mkdir()
+    os.chdir(lab.HOME / "project")
+    {page.__name__: page for page in (readme, data, add_region, without_swarm)}[sys.argv[2]](lab.Registry())
+
+
+main()
