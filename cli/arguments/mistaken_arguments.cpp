@@ -94,8 +94,7 @@ std::optional<Parsed> check_script_format(const std::vector<std::string>& argume
 std::string unknown_option(const std::string& name, const std::vector<std::string_view>& known) {
   const std::string meant = option_meant(name, known);
   const bool is_unlike_any = meant.empty() && name.starts_with("--");
-  return "there is no option " + name +
-         (is_unlike_any ? "; if an earlier release had it, CHANGELOG.md says what to do" : did_you_mean(meant));
+  return "there is no option " + name + (is_unlike_any ? std::string(kIfRemoved) : did_you_mean(meant));
 }
 
 }  // namespace cli

@@ -7,6 +7,7 @@
 #include <array>
 #include <map>
 
+#include "cli/arguments/mistaken_arguments.hpp"
 #include "cli/commands/spec_with_values.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/files/input_files.hpp"
@@ -51,8 +52,8 @@ std::set<std::string> checked_allowances(const std::vector<std::string>& values)
         std::ranges::none_of(std::array{"data:", "unpinned:", "down:", "new:", "network:"}, has_name_after))
       throw Error(ExitCode::bad_input,
                   fmt::format("--allow takes swarm, data:SERVICE, unpinned:SERVICE, down:SERVICE, new:STACK or "
-                              "network:NAME, and not {}",
-                              value));
+                              "network:NAME, and not {}{}",
+                              value, kIfRemoved));
   }
   return {values.begin(), values.end()};
 }

@@ -82,7 +82,7 @@ std::vector<Problem> Rollout::compare_secrets() {
 std::optional<Problem> Rollout::prepare_stack(const deploy::StackChanges& stack) {
   for (const deploy::ObjectChange& object : stack.objects) {
     if (object.action == Action::none || object.action == Action::remove) continue;
-    show(fmt::format("{} {} {}", verb_of(object.action), object.object().kind, object.object().name));
+    show(fmt::format("{} {}", verb_of(object.action), object.object().shown()));
     if (std::optional<Problem> problem = sender_.send(object)) return problem;
   }
   for (const deploy::ServiceChange& service : stack.services)
@@ -201,7 +201,7 @@ std::optional<RolloutFailure> Rollout::finish() {
   for (const deploy::StackChanges& stack : plan_.changes.stacks)
     for (const deploy::ObjectChange& object : stack.objects) {
       if (object.action != Action::remove) continue;
-      show(fmt::format("Removing {} {}", object.object().kind, object.object().name));
+      show(fmt::format("Removing {}", object.object().shown()));
       if (const std::optional<Problem> problem = sender_.send(object)) plan_.note(problem->message);
     }
   return std::nullopt;

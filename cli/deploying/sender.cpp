@@ -60,13 +60,13 @@ std::optional<Problem> Sender::compare_secret(const planner::deploy::RequestedSt
                                               const planner::deploy::ObjectChange& secret) {
   const HttpReply reply = update_object(*secret.running, planner::deploy::body_of_secret_probe(secret));
   if (reply.status == kBadRequest) return planner::deploy::other_content(stack, secret.object());
-  if (!reply.ok()) return failure_to("compare", "the secret " + secret.object().name, reply);
+  if (!reply.ok()) return failure_to("compare", "the " + secret.object().shown(), reply);
   return std::nullopt;
 }
 
 std::optional<Problem> Sender::send(const planner::deploy::ObjectChange& change) {
   const planner::deploy::Object& object = change.object();
-  const std::string what = fmt::format("the {} {}", object.kind, object.name);
+  const std::string what = "the " + object.shown();
   if (change.action == Action::remove) {
     const HttpReply reply = engine_.ask({path_of_object(object), "DELETE"});
     if (!reply.ok() && reply.status != kNotFound) return failure_to("remove", what, reply);

@@ -4,6 +4,7 @@
 #include "planner/analysis/capacity/capacity.hpp"
 
 #include <algorithm>
+#include <array>
 #include <map>
 
 #include "planner/analysis/capacity/capacity_losses.hpp"
@@ -179,28 +180,40 @@ Counts all_nodes(const CapacityModel& model) {
   return all;
 }
 
-/// Extends the additional nodes for one loss to the loss of any one domain of its level.
+/// Maps the first node of each run of this kind to its zone or rack.
+std::map<model::NodeIndex, std::string> places_of_kind(const Judge& judge, int kind) {
+  std::map<model::NodeIndex, std::string> places;
+  for (const NodeRange& run : judge.model.runs)
+    if (const model::Pool& pool = judge.topology().pools[run.pool]; run.kind == kind && !pool.scaling)
+      places.emplace(run.first, judge.topology().places[pool.place].id);
+  return places;
+}
+
+/// Extends the additional nodes for one loss to the loss of any one group, region, zone or rack. They go to places that
+/// have such nodes already, because constraints may exclude the others.
 void add_nodes_for_any_loss(Judge& judge, const LossLevel* level, std::optional<CapacityAfter>& after) {
-  if (!after || !after->cure || level == nullptr || level->overlap || level->level == "node") return;
+  const auto is_level = [&](model::Level each) { return level->level == model::name_of(each); };
+  constexpr std::array kPlaces{model::Level::group, model::Level::region, model::Level::zone, model::Level::rack};
+  if (!after || !after->cure || level == nullptr || std::ranges::none_of(kPlaces, is_level)) return;
   MoreNodes& more = *after->cure;
+  const std::map<model::NodeIndex, std::string> places = places_of_kind(judge, more.kind);
   std::vector<NodesLacking> lacking;
-  std::vector<std::string> ids;
+  std::vector<std::string> targets;
   for (const LossClass& alike : level->classes) {
     Counts left = all_nodes(judge.model);
     for (const auto& [kind, nodes] : alike.taken) left[at(kind)] -= nodes;
     const std::optional<std::int64_t> count =
         judge.fit(left).fits == Fits::yes ? std::optional<std::int64_t>(0) : judge.how_many_more(left, more.kind);
     if (!count) return;
-    const bool has_kind = left[at(more.kind)] < judge.model.question.nodes[at(more.kind)].count;
     for (const LossDomain& domain : alike.domains) {
-      lacking.push_back({*count, has_kind});
-      ids.push_back(domain.id);
+      const auto node = std::ranges::find_if(domain.nodes, [&](auto each) { return places.contains(each); });
+      targets.push_back(node == domain.nodes.end() ? "" : places.at(*node));
+      lacking.push_back({*count, !targets.back().empty()});
     }
   }
-  if (std::ranges::count_if(lacking, [](const NodesLacking& each) { return each.count > 0; }) < 2) return;
   const std::vector<std::int64_t> added = spread_more_nodes(lacking).value_or(Counts());
   for (std::size_t i = 0; i < added.size(); ++i)
-    if (added[i] > 0) more.for_any_loss.emplace_back(ids[i], added[i]);
+    if (added[i] > 0) more.for_any_loss.emplace_back(targets[i], added[i]);
 }
 
 CapacityGoalJudged judge_goal(Judge& judge, const model::CapacityGoal& goal, const LossLevel* level) {

@@ -32,8 +32,8 @@ struct MoreNodes {
   std::string like;   // the existing node that they resemble: a host name, or PLACE:ROLE of an autoscaling pool
   std::string place;  // place of the existing node
   int kind = 0;       // the index of that node's kind in the CapacityModel
-  /// These nodes, by domain, are enough after the loss of any one domain of the level. The list is empty unless several
-  /// such losses leave too little room.
+  /// These nodes, by zone or rack, are enough after the loss of any one domain of the level. The list is empty if nodes
+  /// of one kind cannot achieve that.
   std::vector<std::pair<std::string, std::int64_t>> for_any_loss = {};
 };
 

@@ -9,6 +9,7 @@
 #include <tuple>
 
 #include "planner/analysis/drift/setting_comparison.hpp"
+#include "planner/base/docker/content_name.hpp"
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/passwords.hpp"
 #include "planner/base/docker/variables.hpp"
@@ -111,7 +112,7 @@ void compare_grants(Comparison& in, const std::string& what, std::vector<model::
   };
   for (const auto& [name, each] : uses) {
     if (each[0] == each[1] || (each[0].empty() && !complete)) continue;
-    in.add(what + " " + name, words(each[0]), words(each[1]));
+    in.add(what + " " + (what == "secret" ? docker::masked_secret_name(name) : name), words(each[0]), words(each[1]));
   }
 }
 

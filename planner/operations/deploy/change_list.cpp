@@ -71,8 +71,7 @@ std::string list_of_stack(const StackChanges& changes) {
   const char* other = lines.empty() ? "" : "other ";
   for (const ObjectChange& each : changes.objects)
     if (const bool is_removed = each.action == Action::remove; is_removed || each.action == Action::update)
-      lines.push_back(
-          {is_removed ? '-' : '~', each.object().kind + " " + each.object().name, is_removed ? "removed" : "labels"});
+      lines.push_back({is_removed ? '-' : '~', each.object().shown(), is_removed ? "removed" : "labels"});
   std::size_t width = 0;
   for (const ListedLine& line : lines) width = std::max(width, line.name.size());
   std::string list = text::visible_text(changes.stack->name) + "\n";

@@ -4,18 +4,11 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "planner/base/docker/content_name.hpp"
 #include "planner/operations/deploy/changes.hpp"
 
 namespace planner::deploy {
 namespace {
-
-/// Returns the name without the digest of its content that the conversion appends, or nothing if it has none.
-std::string stem_of_object(const std::string& name) {
-  constexpr std::size_t kDigits = 12;
-  const std::size_t dash = name.find_last_not_of("0123456789abcdef");
-  const bool has_digest = dash != std::string::npos && name[dash] == '-' && name.size() - dash - 1 == kDigits;
-  return has_digest ? name.substr(0, dash) : "";
-}
 
 ObjectChange compare_object(const Object& requested, const RequestedStack& stack, const Swarm& swarm) {
   const auto found = swarm.objects.find({requested.kind, requested.name});
@@ -23,7 +16,7 @@ ObjectChange compare_object(const Object& requested, const RequestedStack& stack
   ObjectChange change{&requested, &found->second};
   if (requested.kind == "network") return change;
   if (at(*requested.json, "Labels") != at(*found->second.json, "Labels")) change.action = Action::update;
-  const bool follows_content = stack.is_converted() && !stem_of_object(requested.name).empty();
+  const bool follows_content = stack.is_converted() && !docker::stem_of_name(requested.name).empty();
   change.is_uncompared = requested.kind == "secret" && !follows_content && !text_at(*requested.json, "Data").empty();
   return change;
 }
@@ -70,10 +63,10 @@ void add_older_versions(StackChanges& changes, const std::set<ObjectKey>& used, 
   std::set<ObjectKey> declared, stems;
   for (const Object& object : changes.stack->objects) {
     declared.emplace(object.kind, object.name);
-    if (object.kind != "network") stems.emplace(object.kind, stem_of_object(object.name));
+    if (object.kind != "network") stems.emplace(object.kind, docker::stem_of_name(object.name));
   }
   for (const auto& [key, object] : swarm.objects) {
-    const std::string stem = stem_of_object(object.name);
+    const std::string stem = docker::stem_of_name(object.name);
     const bool is_of_stack =
         at(*object.json, SpecPath{"Labels", std::string(model::kStackLabel)}) == changes.stack->name;
     if (is_of_stack && !stem.empty() && stems.contains({object.kind, stem}) && !declared.contains(key) &&

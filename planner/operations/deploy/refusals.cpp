@@ -179,8 +179,8 @@ std::set<std::string> meant_allowances(const std::set<std::string>& allowed, con
 }
 
 std::string uncompared_words(const ObjectChange& secret) {
-  return fmt::format("the content of the secret {} was not compared, because Swarm does not show it.",
-                     secret.object().name);
+  return fmt::format("the content of the {} was not compared, because Swarm does not show it.",
+                     secret.object().shown());
 }
 
 std::optional<Problem> other_swarm(const Request& request, const Swarm& swarm) {

@@ -42,7 +42,7 @@ std::string body_of_secret_probe(const ObjectChange& secret) {
 }
 
 Problem other_content(const RequestedStack& stack, const Object& object) {
-  return {"", fmt::format("The {} {} in the Swarm differs from its file.", object.kind, object.name),
+  return {"", fmt::format("The {} in the Swarm differs from its file.", object.shown()),
           fmt::format("Swarm cannot change a {}. Give it a new `name:` in {}.", object.kind,
                       stack.is_converted() ? "the file that declares it" : stack.file)};
 }

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/analysis/outage/private_managers.hpp"
+#include "planner/base/docker/content_name.hpp"
 #include "planner/base/docker/passwords.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/base/text/wording.hpp"
@@ -195,5 +196,7 @@ std::string names_of(const Nodes& nodes) {
   for (const Node* node : nodes) names.push_back(node->name);
   return names.size() > kMostNames ? text::folded(names, kMostNames - 1) : text::join(names, " or ");
 }
+
+std::string Object::shown() const { return kind + " " + (kind == "secret" ? docker::masked_secret_name(name) : name); }
 
 }  // namespace planner::deploy

@@ -74,6 +74,9 @@ struct Object {
   SharedSpec json;  // the spec of a secret or config, or all of a network
   std::string id = {};
   std::int64_t version = 0;
+
+  /// Returns the kind and the name for the output, which often ends up in the log of a CI job.
+  std::string shown() const;
 };
 
 /// The kind and the name of an object.

@@ -442,14 +442,17 @@ Markdown decentralized(const report::Report& report) {
         placeholder ? "APP_IMAGE=YOUR-IMAGE:TAG " : Markdown());
   text += host_variables_note(facts);
   const Markdown balance = load_balancer_step(facts.cluster, 4);
-  text += !balance.empty() ? balance
-                           : Markdown(
-                                 "4. Point each zone's load balancer ({} in all) at the service hosts of its own zone. "
-                                 "`plan` writes `haproxy.sh`, which does it, once each of these machines has an "
-                                 "`address` in the spec.\n",
-                                 counts.loadbalancer);
+  if (!balance.empty())
+    text += balance;
+  else if (counts.loadbalancer == 0)
+    text += "4. The spec has no load balancer, so point your own at the service hosts.\n\n";
+  else
+    text += Markdown(
+        "4. Point each zone's load balancer ({} in all) at the service hosts of its own zone. `plan` writes "
+        "`haproxy.sh`, which does it, once each of these machines has an `address` in the spec.\n",
+        counts.loadbalancer);
   const Markdown dns = dns::dns_section(facts);
-  if (dns.empty()) text += unplanned_dns_step(5);
+  if (dns.empty() && counts.loadbalancer > 0) text += unplanned_dns_step(5);
   text += dns + firewall_section(facts.cluster);
   return text + "`RUNBOOK.md` says what to do when a host or a zone is lost.\n";
 }

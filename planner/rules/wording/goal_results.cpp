@@ -51,7 +51,7 @@ bool is_single_loss(const model::SurvivalGoal& goal) {
 }
 
 std::string without_words(const std::vector<std::string>& lost) {
-  return lost.empty() ? "Even without a loss" : "Without " + any_of_names(lost, " and ");
+  return lost.empty() ? "Even without a loss" : "Without " + any_of_names(text::domain_names(lost), " and ");
 }
 
 GoalResult survival_result(const Facts& facts, std::size_t index) {

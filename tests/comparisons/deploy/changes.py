@@ -99,6 +99,14 @@ class Command(OnSwarm):
         self.assertEqual({self.swarm.data("secret", name) for name in self.swarm.objects("secret")},
                          {b"two-secret", b"three-secret"})
 
+    def test_the_output_lets_nobody_test_a_guess_of_a_secret(self):
+        for content in "one-secret", "two-secret", "three-secret", "four-secret":
+            write("key", content)
+            self.shop(sections={"secrets": {"key": {"file": "key"}}}, web={**WEB, "secrets": ["key"]})
+            output = self.deploy(0, "--prune").output
+            self.assertNotRegex(output, "key-[0-9a-f]{12}")
+        self.assertIn("Removing secret shop_key-***masked***", output)
+
     def test_wait_fails_if_something_else_runs(self):
         self.shop(web=WEB)
         self.deploy(1, "--wait", says="shop_web: it does not exist")

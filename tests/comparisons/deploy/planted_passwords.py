@@ -216,7 +216,9 @@ class InSwarm(Planted):
         written = yaml.safe_load(run([SWARMPLAN, "stack", "--from-live", "shop", "swarm.json"]).stdout)
         self.assertEqual(written["secrets"], {"shop_key": {"external": True, "name": "shop_key-${SHOP_KEY_NAME_1:?}"}})
         write("key.txt", "winter2027")
-        self.assertIn(f"secret {name}", run([SWARMPLAN, "drift", "--live"], self.swarm.environment).stdout)
+        drift = run([SWARMPLAN, "drift", "--live"], self.swarm.environment).stdout
+        self.assertIn("secret shop_key-***masked***", drift)
+        self.assertNotRegex(drift, "key-[0-9a-f]{12}")
 
     @staticmethod
     def differences():

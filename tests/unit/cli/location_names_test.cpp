@@ -22,7 +22,7 @@ std::string in_one_line(const Outcome& outcome) {
 }  // namespace
 
 TEST_CASE("the group us does not read as a pronoun") {
-  const std::regex pronoun("\\b(of|losing|without|in|if|either|between) us[ ,:;]", std::regex::icase);
+  const std::regex pronoun("\\b(of|losing|without|in|if|while|either|between) us[ ,:;]", std::regex::icase);
   for (const char* goals : {"", "[goals]\nsurvive = { group = 1 }\n"})
     for (const std::vector<std::string>& command :
          {std::vector<std::string>{"report", "-"}, {"report", "-", "--details"}, {"lint", "-"}, {"suggest", "-"}}) {
@@ -31,6 +31,32 @@ TEST_CASE("the group us does not read as a pronoun") {
       CHECK(words.find("\"us\"") != std::string::npos);
       CHECK(!std::regex_search(words, pronoun));
     }
+}
+
+TEST_CASE("nor does it in a missed goal or a simulation") {
+  const std::string spec = R"(goals.capacity = { group = 1 }
+defaults.workers = { cpus = 4 }
+services.web = { image = "x:1", replicas = 3, reserve = { cpus = 3 } }
+[us.west]
+a = { managers = 1, workers = 2 }
+b = { managers = 1 }
+[eu.north]
+a = { managers = 1, workers = 2 }
+)";
+  CHECK(in_one_line(run({"report", "-"}, spec)).find(R"(Without "us")") != std::string::npos);
+  CHECK(in_one_line(run({"simulate", "-", "--fail", "us"}, spec)).find(R"("us" fails)") != std::string::npos);
+}
+
+TEST_CASE("a verdict that names the groups also covers a region outside them") {
+  const std::string spec = std::string(kTwoGroups) + "[tokyo]\na = { managers = 1, workers = 2 }\n";
+  const std::string words = in_one_line(run({"report", "-"}, spec));
+  CHECK_MESSAGE(words.find(R"(LOSS OF "us" OR "eu", OR OF ANY ONE REGION.)") != std::string::npos, words);
+}
+
+TEST_CASE("simulate --max names the zone that may stop at the risk of a goal") {
+  const std::string spec = "survive = { node = 1 }\n[fra]\na = { managers = 2 }\nb = { managers = 1 }\n";
+  const std::string words = in_one_line(run({"simulate", "-", "--max", "zone"}, spec));
+  CHECK_MESSAGE(words.find("you may stop fra.b (1 zone with managers). Another choice") != std::string::npos, words);
 }
 
 TEST_CASE("a verdict does not name a group of edges, whose loss it has not judged") {

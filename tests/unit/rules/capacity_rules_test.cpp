@@ -64,7 +64,17 @@ TEST_CASE("the advised nodes are enough after the loss of any zone") {
   CHECK(findings({5, 3, 1}, 14)[0].help.starts_with("add 3 nodes like fra-z1-worker-1 (2 in fra.z1 and 1 in fra.z2)"));
   CHECK(findings({5, 5, 2}, 14).empty());
   REQUIRE(findings({5, 2, 2}, 10).size() == 1);
-  CHECK(findings({5, 2, 2}, 10)[0].help.starts_with("add 1 node like fra-z1-worker-1 that would not fail with fra.z0"));
+  CHECK(findings({5, 2, 2}, 10)[0].help.starts_with("add 1 node like fra-z1-worker-1 (1 in fra.z1)"));
+}
+
+TEST_CASE("for the loss of a region, the advice names zones in which the service may run") {
+  std::string text = "[goals]\ncapacity = { region = 1 }\n";
+  for (const char* zone : {"fra.a", "fra.b", "ams.a"})
+    text += fmt::format("[{}]\nmanagers = 1\nworkers = {{ count = 1{} }}\n", zone, sized);
+  text += "[services.api]\nimage = 'x:1'\nreplicas = 2\nreserve = { cpus = 3 }\nwhere = 'node.labels.zone != fra.a'\n";
+  const std::vector<text::Finding> findings = only(judge_spec(text), "capacity-goal-missed");
+  REQUIRE(findings.size() == 1);
+  CHECK_MESSAGE(findings[0].help.find("(1 in fra.b and 1 in ams.a)") != std::string::npos, findings[0].help);
 }
 
 TEST_CASE("two services that do not fit: neither cure contradicts the other") {

@@ -109,7 +109,7 @@ std::string never(const Outlook& outlook, const std::vector<Case>& cases) {
     if (static_cast<int>(each.managers.size()) >= outlook.quorum.majority) leaders.push_back(each.id);
   if (leaders.empty()) return "Switch the lost managers off first, or there may be two Swarms. ";
   return fmt::format("Never do this while {} may still run: it would keep its leader, and there would be two Swarms. ",
-                     text::join(leaders, " or "));
+                     text::join(text::domain_names(leaders), " or "));
 }
 
 std::string all_steps(const Outlook& outlook) {

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "planner/base/docker/content_name.hpp"
 #include "planner/base/docker/passwords.hpp"
 #include "planner/base/text/word_list.hpp"
 
@@ -83,12 +84,7 @@ class ObjectMasker {
 };
 
 void mask_digest(Json& name) {
-  constexpr std::size_t kDigits = 12;
-  if (!name.is_string()) return;
-  auto& text = name.get_ref<std::string&>();
-  const std::size_t dash = text.find_last_not_of("0123456789abcdef");
-  if (dash != std::string::npos && text[dash] == '-' && text.size() - dash - 1 == kDigits)
-    text.replace(dash + 1, kDigits, docker::kMask);
+  if (name.is_string()) name = docker::masked_secret_name(name.get_ref<const std::string&>());
 }
 
 }  // namespace

@@ -195,16 +195,15 @@ std::string why_none(const Simulated& simulated) {
 }
 
 /// "fra.a (1 zone with managers)". The names come first, because another choice of that size may not be safe.
-std::string choice_of(const Simulated& simulated) {
+std::string choice_of(const Simulated& simulated, const failure::LargestStop& stop) {
   const model::Topology& topology = simulated.cluster.topology;
-  const failure::LargestStop& best = best_of(simulated);
-  const StopNames names = names_of(topology, best);
+  const StopNames names = names_of(topology, stop);
   std::vector<std::string> all = names.with;
   all.insert(all.end(), names.without.begin(), names.without.end());
-  const std::string size = parts_of(topology, best, simulated.maintenance->level);
+  const std::string size = parts_of(topology, stop, simulated.maintenance->level);
   if (all.empty()) return size;
   const std::string named = text::folded(text::domain_names(all), kStoppableNamed);
-  if (std::ssize(all) < best.largest) return fmt::format("{}, such as {}", size, named);
+  if (std::ssize(all) < stop.largest) return fmt::format("{}, such as {}", size, named);
   return fmt::format("{} ({})", named, size);
 }
 
@@ -225,7 +224,7 @@ std::string allowance_of(const Simulated& simulated, const std::vector<std::stri
       !simulated.stop             ? "You may stop"
       : simulated.stop->allowed() ? "In addition you may stop"
                                   : "If you do it anyway, you may also stop",
-      choice_of(simulated), text::enumerate(kept),
+      choice_of(simulated, best), text::enumerate(kept),
       best.largest < best.at_most
           ? fmt::format(" swarmplan found no larger set, but cannot rule out one of up to {}.", best.at_most)
           : "");
@@ -257,17 +256,16 @@ Section largest_section(const Simulated& simulated) {
     kept.emplace_back(fmt::format("every {}goal{} stays met", most.missed.empty() ? "" : "other ",
                                   simulated.edges.empty() ? "" : " except those on edges"));
   section.blocks.emplace_back(plain(allowance_of(simulated, kept)));
-  if (best.largest > 0)
-    section.blocks.emplace_back(plain("Another choice may not be safe. To test one, name it with --fail."));
   if (!simulated.edges.empty() && best.largest > 0)
     section.blocks.emplace_back(Paragraph{
         "whether the edges still reach a home, and how far it is. Ask for the locations that you want to stop: --fail.",
         "Not checked:", "", 0});
   const failure::LargestStop& aside = without_goals(most);
   if (goals && aside.largest > best.largest)
-    section.blocks.emplace_back(
-        plain(fmt::format("If you accept that one more failure may then break a goal, you may stop {}.",
-                          parts_of(simulated.cluster.topology, aside, most.level))));
+    section.blocks.emplace_back(plain(fmt::format(
+        "If you accept that one more failure may then break a goal, you may stop {}.", choice_of(simulated, aside))));
+  if (best.largest > 0 || (goals && aside.largest > 0))
+    section.blocks.emplace_back(plain("Another choice may not be safe. To test one, name it with --fail."));
   add_unknown(simulated, section);
   return section;
 }

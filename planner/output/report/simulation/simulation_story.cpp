@@ -24,11 +24,11 @@ constexpr std::size_t kRowsAtMost = 16;
 std::string what_happens(const failure::FailureQuestion& asked) {
   std::vector<std::string> parts;
   if (!asked.fail.empty())
-    parts.push_back(
-        fmt::format("{} {}", text::folded(asked.fail, kNamesAtOnce), asked.fail.size() == 1 ? "fails" : "fail"));
+    parts.push_back(fmt::format("{} {}", text::folded(text::domain_names(asked.fail), kNamesAtOnce),
+                                asked.fail.size() == 1 ? "fails" : "fail"));
   if (!asked.drain.empty())
-    parts.push_back(
-        fmt::format("{} {} drained", text::folded(asked.drain, kNamesAtOnce), asked.drain.size() == 1 ? "is" : "are"));
+    parts.push_back(fmt::format("{} {} drained", text::folded(text::domain_names(asked.drain), kNamesAtOnce),
+                                asked.drain.size() == 1 ? "is" : "are"));
   if (!asked.cut.empty())
     parts.push_back(
         fmt::format("{} {} cut", text::folded(asked.cut, kNamesAtOnce), asked.cut.size() == 1 ? "is" : "are"));
@@ -228,7 +228,8 @@ Section lost_data_section(const Simulated& simulated) {
   for (std::size_t i = 0; i < simulated.simulation.data_lost.size(); ++i)
     if (const auto lost = simulated.simulation.data_lost[i]) parts.emplace_back(&simulated.application.parts[i], *lost);
   if (failed.empty() || parts.empty()) return {};
-  const std::string lost = failed.size() == 1 ? failed.front() + " never returns" : "they never return";
+  const std::string lost =
+      failed.size() == 1 ? text::domain_name(failed.front()) + " never returns" : "they never return";
   return {"", {Paragraph{lost_data_sentence(lost, parts) + backups_words(simulated.cluster), "Data:", "", 0}}};
 }
 

@@ -1,6 +1,8 @@
 // Names the largest losses that a report has checked, for the sentences that say what survives.
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/verdict/verdict_sections.hpp"
 
@@ -19,6 +21,13 @@ std::vector<std::string> largest_levels(const ReportContext& context) {
       levels.push_back(level.level);
   }
   return levels;
+}
+
+bool has_region_without_group(const model::Topology& topology, const std::vector<model::DomainIndex>& domains) {
+  return std::ranges::any_of(domains, [&](model::DomainIndex index) {
+    const model::FailureDomain& domain = topology.domains[index];
+    return domain.level == "region" && !model::ancestor(topology, *domain.place, model::Level::group);
+  });
 }
 
 }  // namespace
@@ -45,7 +54,10 @@ std::string largest_losses_by_name(const ReportContext& context, std::string_vie
     for (const auto& [domain, hits] : level.domains) checked.push_back(domain);
   const std::vector<std::string> groups = group_names(context.facts.cluster.topology, checked);
   if (levels.front() != "group" || groups.empty()) return spelled(std::string(any) + largest_losses(context));
-  levels.erase(levels.begin());
+  if (has_region_without_group(context.facts.cluster.topology, checked))
+    levels.front() = "region";
+  else
+    levels.erase(levels.begin());
   const std::string others = levels.empty() ? "" : fmt::format(", or of {}one {}", any, text::join(levels, " or "));
   return text::join(groups, spelled(" or ")) + spelled(others);
 }

@@ -1,6 +1,7 @@
 // Two sites with managers in both: no distribution of managers survives the loss of either.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/wording/manager_findings.hpp"
 #include "planner/rules/wording/placement_fix.hpp"
@@ -35,8 +36,9 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (first == 0 || second == 0 || first + second != facts.quorum->managers) return {};
   return {{.severity = text::Severity::info,
            .message = {fmt::format("{} and {} are the only {}s, with {} and {} of {} managers",
-                                   place_at(topology, sites[0]).id, place_at(topology, sites[1]).id,
-                                   model::name_of(*level), first, second, facts.quorum->managers),
+                                   text::domain_name(place_at(topology, sites[0]).id),
+                                   text::domain_name(place_at(topology, sites[1]).id), model::name_of(*level), first,
+                                   second, facts.quorum->managers),
                        "one of them always has half of the managers or more, and losing that one loses the quorum"},
            .where = where_of_managers(facts.cluster),
            .help = managers_fix(facts)}};

@@ -42,6 +42,22 @@ bool has(const std::string& text, const std::string& part) { return text.find(pa
 
 }  // namespace
 
+TEST_CASE("only one container on a service host can publish a port") {
+  const auto error_of = [](const std::string& services) {
+    const Hosts hosts("services:\n" + services);
+    return hosts.outcome.code == 0 ? "" : hosts.outcome.err;
+  };
+  const std::string two = "2 containers that publish port 80";
+  CHECK(has(error_of("  web: {image: w, ports: ['80:8080'], deploy: {replicas: 2}}"), two));
+  CHECK(has(error_of("  web: {image: w, ports: [{target: 8080, published: '80'}], scale: 2}"), two));
+  const std::string first = "  web: {image: w, ports: ['80:8080']}\n";
+  CHECK(has(error_of(first + "  api: {image: a, ports: ['127.0.0.1:80:81']}"), "web publishes port 80 on each host"));
+  for (const char* fine :
+       {"ports: ['80:80/udp']", "ports: ['80:80'], scale: 0", "ports: ['80:80'], profiles: [debug]",
+        "ports: ['81-82:80'], scale: 2", "ports: ['80'], scale: 2", "ports: ['${PORT:-81}:80'], scale: '${COUNT:-1}'"})
+    CHECK_MESSAGE(error_of(first + "  api: {image: a, " + fine + "}") == "", fine);
+}
+
 TEST_CASE("service hosts keep what Compose obeys and Swarm does not") {
   const Hosts hosts(R"(services:
   vpn: {image: v, privileged: true, devices: [/dev/net/tun], container_name: tunnel, build: ., ports: ["127.0.0.1:81:80"]}
