@@ -124,8 +124,8 @@ def check_downloads(api: Client, path: str, content: bytes, addresses: list[str]
     with ThreadPoolExecutor(len(addresses)) as pool:
         faults = [fault for fault in pool.map(fault_at, addresses) if fault]
     if faults:
-        raise Failure(f"{len(faults)} of {len(addresses)} downloads of one file failed: {faults[0]}. "
-                      "Check that every replica of the API has the same bucket.")
+        raise Failure(f"{len(faults)} of {len(addresses)} downloads of one file failed: {faults[0]}. After a 404 or "
+                      "other bytes, check that every replica of the API has the same bucket.")
 
 
 def frames_of(stream: io.BufferedReader) -> Iterator[Any]:

@@ -51,12 +51,14 @@ SPECS = {
     "14a2ae35/files/cluster.toml": (4, "db_postgres edge_agent shop_web shop_worker wiki_app wiki_db"),
     "14a2ae35/files/next.toml": (4, "db_postgres edge_agent shop_web shop_worker wiki_app wiki_db"),
     "14a2ae35/files/proxy.toml": (4, "api nginx"),
+    "9768b946/files/cluster.toml": (6, "cache db web"),
 }
 SNAPSHOTS = {
     "6f390538/files/snapshot.json": (9, "shop_api shop_db"),
     "6f390538/files/inspect.json": (9, "shop_api shop_db"),
     "c8e4f5af/files/node-ls.txt c8e4f5af/files/services.txt": (4, "agent gpu web"),
     "63cef025/files/nodes.txt": (5, ""),
+    "9768b946/files/snapshot.json": (6, "shop_cache shop_db shop_web"),
 }
 # These databases have no volume, which stops a plan. The changelog tells their users to mend or to allow that.
 UNMOUNTED = ["wiki/stack.yml", "wiki/next.yml", "wiki.yml"]
@@ -127,6 +129,12 @@ class Layouts(unittest.TestCase):
             swarmplan("drift", "imported.toml", "snapshot.json")
             swarmplan("drift", "formatted.toml", "snapshot.json", code=1)
 
+    def test_the_services_that_the_last_release_deployed_equal_their_spec(self):
+        """The managers of that Swarm are not drained."""
+        with in_copy_of(RELEASES / "9768b946/files"):
+            drift = swarmplan("drift", "cluster.toml", "snapshot.json", "--format", "json", code=1)
+            self.assertEqual({each["kind"] for each in json.loads(drift.stdout)["differences"]}, {"availability"})
+
     def test_a_table_of_locations(self):
         with in_copy_of(RELEASES / "6f390538/files"):
             spec = swarmplan("import", "inspect.json", "--places", "places.csv").stdout
@@ -135,7 +143,8 @@ class Layouts(unittest.TestCase):
 
 class Lint(unittest.TestCase):
     def test_every_line_of_a_baseline_excuses_its_finding(self):
-        for release, checked in ("6f390538", "stacks"), ("c8e4f5af", "stack.yml"), ("82fd1103", "mail.yml"):
+        for release, checked in [("6f390538", "stacks"), ("c8e4f5af", "stack.yml"), ("82fd1103", "mail.yml"),
+                                 ("9768b946", "mail.yml")]:
             with self.subTest(release), in_copy_of(RELEASES / release / "files"):
                 swarmplan("lint", checked, "--fail-on", "info", code=1)
                 swarmplan("lint", checked, "--baseline", "known.txt", "--strict-baseline")

@@ -277,8 +277,9 @@ TEST_CASE("the spec keeps what it does not replace") {
   CHECK(planned.at("services.web.healthcheck.test") == "CMD-SHELL | true");
   const std::string generic = "services.web.deploy.resources.reservations.generic_resources.";
   CHECK(planned.at(generic + "0.discrete_resource_spec.value") == "2");
+  const std::vector<text::SourceFile> without_port{{"c.yml", "services: {web: {image: w, deploy: {replicas: 3}}}"}};
   for (const std::string line : {"replicas = 2", "global = true", "per_zone = 1"})
-    CHECK(plan(kHosts + with_file + line, files).at("services.web.deploy.replicas") == "3");
+    CHECK(plan(kHosts + with_file + line, without_port).at("services.web.deploy.replicas") == "3");
   CHECK(plan(kSwarm + kWeb + "labels = ['a=b']\nuses = []").at("services.web.deploy.labels.a") == "b");
   CHECK(plan(kSwarm + kWeb + "labels = 'a'\nuses = []").errors.size() == 1);
 }

@@ -203,8 +203,8 @@ where = ["node.labels.zone == eu.b"]
 )";
   const std::string svg = svg_of(spec);
   CHECK(has_text(svg, "cache ×2"));
+  REQUIRE(has_text(svg, "losing \"eu\" stops web"));
   const std::string mark = "losing &quot;eu&quot; stops web";
-  REQUIRE(has_text(svg, mark));
   CHECK(std::string(svg).replace(svg.find(mark), mark.size(), mark.size(), ' ').find("web") > svg.find(diagram::kGraphTitle));
 }
 

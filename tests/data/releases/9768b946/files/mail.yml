@@ -1,0 +1,5 @@
+services:
+  mail:
+    image: registry.example/mail:1
+    privileged: true
+    restart: "no"
