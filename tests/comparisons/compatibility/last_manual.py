@@ -48,7 +48,8 @@ CHANGELOG = (DOCS.parent / "CHANGELOG.md").read_text(encoding="utf-8")
 def commands_without_output(page):
     """Returns the calls of the program in the blocks that manual_tasks.py does not run."""
     texts = [text for language, text in blocks_of(page) if language in ("sh", "console", "yaml")]
-    return re.findall(r"^(?:\$ | *- )?((?:\w+=\S+ )?(?:swarmplan |plan/deploy.sh|plan/labels.sh).*)", "".join(texts), re.M)
+    call = r"^(?:\$ | *- )?((?:\w+=\S+ )?(?:swarmplan |plan/deploy.sh|plan/labels.sh).*)"
+    return re.findall(call, "".join(texts), re.M)
 
 
 class LastManual(unittest.TestCase):

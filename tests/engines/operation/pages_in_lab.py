@@ -19,7 +19,7 @@ SPEC = pathlib.Path("cluster.toml")
 
 
 def sections_of(page, names):
-    """Returns the sections by their headings, with the lab's names. The text before the first heading has the key ""."""
+    """Returns the sections by their headings, with the lab's names. The introduction has an empty heading."""
     text = (DOCS / page).read_text(encoding="utf-8")
     for old, new in (names | IN_LAB).items():
         text = text.replace(old, new)
@@ -138,7 +138,7 @@ def add_region(registry):
     run("swarmplan plan && plan/bootstrap.sh --user deploy && swarmplan deploy")
     follow(sections["Plan it"])
     follow(sections["Apply it"])
-    assert sorted(lab.docker("node", "ls", "-f", "role=manager", "--format", "{{.Hostname}}").split()) == ["b", "c", "m"]
+    assert set(lab.docker("node", "ls", "-f", "role=manager", "--format", "{{.Hostname}}").split()) == set("mbc")
     run("swarmplan drift --live")
     assert "survives the loss of one region" in run("swarmplan report --live -q")
 
