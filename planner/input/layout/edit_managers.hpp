@@ -38,9 +38,9 @@ struct PlaceManagers {
 
 struct ManagerEdits {
   /// These machines from the spec's `nodes` lists, given by host name, gain or lose the manager role.
-  std::vector<std::string> promote, demote;
+  std::vector<std::string> promote = {}, demote = {};
   /// These changes add new managers and remove counted ones.
-  std::vector<PlaceManagers> places;
+  std::vector<PlaceManagers> places = {};
   /// If this is true, the names of new managers are written even where a count would give the same names.
   bool name_new = false;
 };
