@@ -32,6 +32,12 @@ class Pages(unittest.TestCase):
                     self.assertIn(done.returncode, (0, 1), f"{command} printed:\n{done.stdout}")
                     self.assertTrue(shows(done.stdout, excerpt), f"{command} printed:\n{done.stdout}")
 
+    def test_lint_of_the_readme_fails_until_the_pin_is_added(self):
+        blocks = blocks_of((DOCS.parent / "README.md").read_text(encoding="utf-8")) + [("text", "$ swarmplan lint\n")]
+        with tempfile.TemporaryDirectory() as folder, contextlib.chdir(folder):
+            codes = [done.returncode for command, _, done in follow(blocks, SWARMPLAN) if command == "swarmplan lint"]
+        self.assertEqual(codes, [1, 0])
+
     def test_each_page_opens_with_something_to_paste(self):
         for page in PAGES:
             with self.subTest(page):
