@@ -12,10 +12,10 @@ namespace {
 
 struct HostPort {
   std::string service, address, protocol;
-  int number = 0;
+  int first = 0, last = 0;
 };
 
-/// Returns nullopt if Docker may choose the port, as it does from a range, or if a variable decides it.
+/// Returns nullopt if Docker may choose the port, as it does for one target and a range, or if a variable decides it.
 std::optional<HostPort> fixed_port_of(const std::string& service, const yaml::YamlValue& port) {
   const auto field = [&](std::string_view key, const char* otherwise) {
     return port.get(key) == nullptr ? otherwise : port.get(key)->text;
@@ -25,14 +25,17 @@ std::optional<HostPort> fixed_port_of(const std::string& service, const yaml::Ya
                        : docker::ShortPort{.address = field("host_ip", ""),
                                            .published = docker::parse_port_range(field("published", "")),
                                            .protocol = field("protocol", "tcp")};
-  if (!parsed || !parsed->published || parsed->published->first == 0 || parsed->published->count() > 1)
+  if (!parsed || !parsed->published || parsed->published->first == 0 ||
+      parsed->published->count() > parsed->target.count())
     return std::nullopt;
-  return HostPort{service, parsed->address, parsed->protocol, parsed->published->first};
+  return HostPort{service, parsed->address, parsed->protocol, parsed->published->first, parsed->published->last};
 }
 
+bool takes_all_addresses(const HostPort& port) { return port.address.empty() || port.address == "0.0.0.0"; }
+
 bool clash(const HostPort& a, const HostPort& b) {
-  return a.service != b.service && a.number == b.number && a.protocol == b.protocol &&
-         (a.address == b.address || a.address.empty() || b.address.empty());
+  return a.service != b.service && a.first <= b.last && b.first <= a.last && a.protocol == b.protocol &&
+         (a.address == b.address || takes_all_addresses(a) || takes_all_addresses(b));
 }
 
 /// Returns 1 if a variable without a default decides the number.
@@ -59,12 +62,12 @@ void check_host_ports(Conversion& conversion, const yaml::YamlValue& services) {
       if (containers > 1)
         conversion.error(written, path,
                          fmt::format("each host would run {} containers that publish port {}, and only one can start",
-                                     containers, port->number),
+                                     containers, port->first),
                          "remove replicas or scale, because every service host runs the service already");
       else if (other != taken.end())
         conversion.error(written, path,
                          fmt::format("{} publishes port {} on each host too, so only one of the two can start",
-                                     other->service, port->number),
+                                     other->service, std::max(port->first, other->first)),
                          "give one of them another port");
       taken.push_back(*port);
     }

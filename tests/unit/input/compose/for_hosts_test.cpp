@@ -52,6 +52,10 @@ TEST_CASE("only one container on a service host can publish a port") {
   CHECK(has(error_of("  web: {image: w, ports: [{target: 8080, published: '80'}], scale: 2}"), two));
   const std::string first = "  web: {image: w, ports: ['80:8080']}\n";
   CHECK(has(error_of(first + "  api: {image: a, ports: ['127.0.0.1:80:81']}"), "web publishes port 80 on each host"));
+  CHECK(has(error_of("  web: {image: w, ports: ['80-81:80-81'], scale: 2}"), two));
+  CHECK(has(error_of(first + "  api: {image: a, ports: ['79-80:79-80']}"), "web publishes port 80 on each host"));
+  CHECK(has(error_of("  web: {image: w, ports: ['0.0.0.0:80:80']}\n  api: {image: a, ports: ['127.0.0.1:80:80']}"),
+            "web publishes port 80 on each host"));
   for (const char* fine :
        {"ports: ['80:80/udp']", "ports: ['80:80'], scale: 0", "ports: ['80:80'], profiles: [debug]",
         "ports: ['81-82:80'], scale: 2", "ports: ['80'], scale: 2", "ports: ['${PORT:-81}:80'], scale: '${COUNT:-1}'"})
