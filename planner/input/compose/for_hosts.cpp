@@ -116,7 +116,7 @@ void settle_for_hosts(Conversion& conversion, yaml::YamlValue& root, const model
       yaml::take(network.value, "driver");  // The overlay driver needs a Swarm.
       yaml::take(network.value, "driver_opts");
     }
-  check_host_ports(conversion, yaml::mapping_in(root, "services"));
+  check_clashes_on_host(conversion, yaml::mapping_in(root, "services"));
   move_host_files(conversion, root);
 }
 

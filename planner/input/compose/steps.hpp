@@ -68,7 +68,7 @@ void check_service(Conversion& conversion, yaml::YamlField& service);
 /// In a decentralized plan these take the place of the steps that convert keys for Swarm. `as_analysed` returns the
 /// services that run, in the form that stackfile::read_service needs. `finish_for_hosts` runs after the analysis.
 void settle_for_hosts(Conversion& conversion, yaml::YamlValue& root, const model::Cluster& cluster);
-void check_host_ports(Conversion& conversion, const yaml::YamlValue& services);
+void check_clashes_on_host(Conversion& conversion, const yaml::YamlValue& services);
 void move_host_files(Conversion& conversion, yaml::YamlValue& root);
 yaml::YamlValue as_analysed(const Conversion& conversion, yaml::YamlValue root);
 void finish_for_hosts(yaml::YamlValue& root, const model::Cluster& cluster);

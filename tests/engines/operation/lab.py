@@ -24,6 +24,13 @@ def install(program):
     os.environ["PATH"] = f"{HOME}/bin:{os.environ['PATH']}"
 
 
+def install_compose():
+    """Gives the client the plugins that came with it."""
+    plugins = HOME / ".docker/cli-plugins"
+    plugins.parent.mkdir(exist_ok=True)
+    plugins.symlink_to(pathlib.Path(shutil.which("docker")).parents[1] / "libexec/docker/cli-plugins")
+
+
 def docker(*words, on="m", check=True, data=None):
     done = subprocess.run(["docker", "-H", f"unix:///run/engines/{on}.sock", *words], input=data, capture_output=True,
                           check=False)

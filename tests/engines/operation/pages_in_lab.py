@@ -6,7 +6,6 @@ The page data needs IMAGES, the archive of save_images with a real PostgreSQL. E
 import os
 import pathlib
 import re
-import shutil
 import sys
 
 import lab
@@ -26,11 +25,11 @@ def sections_of(page, names):
     return dict(section.split("\n", 1) for section in f"\n{text}".split("\n## "))
 
 
-def run(command, code=0):
+def run(command):
     """Adds a printed `swarm_id` to the spec, as the manual says."""
     ended, output = lab.run("sh", "-c", command)
     print(f"$ {command}\n{output}", flush=True)
-    assert ended == code, ended
+    assert ended == 0, ended
     if line := re.search('swarm_id = "[a-z0-9]+"', output):
         SPEC.write_text(f"cluster.{line[0]}\n{SPEC.read_text()}")
     return output
@@ -144,18 +143,13 @@ def add_region(registry):
 
 
 def without_swarm(registry):
-    plugins = lab.HOME / ".docker/cli-plugins"
-    plugins.parent.mkdir(exist_ok=True)
-    plugins.symlink_to(pathlib.Path(shutil.which("docker")).parents[1] / "libexec/docker/cli-plugins")
+    lab.install_compose()
     builds = [registry.versions[registry.push(name)] for name in ("web:1", "web:2")]
     sections = sections_of("without-swarm.md", {})
     follow(sections[""])
     for heading, build in zip(("Start the services", "Release a new version"), builds):
         follow(sections[heading])
         assert [lab.inside((host, "shop-web-1"), "cat /version") for host in "ac"] == [build, build]
-    # swarmplan refuses this, and Compose cannot start it either.
-    assert "port is already allocated" in run(
-        "cd plan && DOCKER_HOST=unix:///run/engines/a.sock docker compose up -d --scale web=2", code=1)
 
 
 def main():

@@ -34,6 +34,8 @@ add_script_test(manual_data PART engines MINUTES 3 NEEDS saved_images COMMAND ${
 foreach(page add_region without_swarm)
   add_script_test(manual_${page} PART engines COMMAND ${IN_LAB} --no-swarm ${NEWER_ENGINE} ${PAGE} ${page})
 endforeach()
+add_script_test(clashes_on_host PART engines
+  COMMAND ${IN_LAB} --no-swarm ${NEWER_ENGINE} ${PYTHON} ${CMAKE_CURRENT_LIST_DIR}/clashes_on_host.py ${SWARMPLAN})
 foreach(seed 1 2 3 4)
   add_script_test(months_of_operation_${seed} PART second-engine MINUTES 35 NEEDS newer_engine
     COMMAND ${IN_LARGE_LAB} ${NEWER_ENGINE} ${MONTHS} ${seed} 50)

@@ -40,26 +40,52 @@ struct Hosts {
 
 bool has(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
 
+std::string error_of(const std::string& web, const std::string& api = "") {
+  const Hosts hosts("services:\n  web: {image: w, " + web + "}\n  api: {image: a, " + api + "}\n");
+  return hosts.outcome.code == 0 ? "" : hosts.outcome.err;
+}
+
 }  // namespace
 
 TEST_CASE("only one container on a service host can publish a port") {
-  const auto error_of = [](const std::string& services) {
-    const Hosts hosts("services:\n" + services);
-    return hosts.outcome.code == 0 ? "" : hosts.outcome.err;
-  };
-  const std::string two = "2 containers that publish port 80";
-  CHECK(has(error_of("  web: {image: w, ports: ['80:8080'], deploy: {replicas: 2}}"), two));
-  CHECK(has(error_of("  web: {image: w, ports: [{target: 8080, published: '80'}], scale: 2}"), two));
-  const std::string first = "  web: {image: w, ports: ['80:8080']}\n";
-  CHECK(has(error_of(first + "  api: {image: a, ports: ['127.0.0.1:80:81']}"), "web publishes port 80 on each host"));
-  CHECK(has(error_of("  web: {image: w, ports: ['80-81:80-81'], scale: 2}"), two));
-  CHECK(has(error_of(first + "  api: {image: a, ports: ['79-80:79-80']}"), "web publishes port 80 on each host"));
-  CHECK(has(error_of("  web: {image: w, ports: ['0.0.0.0:80:80']}\n  api: {image: a, ports: ['127.0.0.1:80:80']}"),
-            "web publishes port 80 on each host"));
+  for (const char* twice : {"ports: ['80:8080'], deploy: {replicas: 2}", "ports: ['${PORT:-80}:80'], scale: 2",
+                            "ports: [{target: 8080, published: '80'}], scale: '${COUNT:-2}'"})
+    CHECK_MESSAGE(has(error_of(twice), "2 containers that publish port 80"), twice);
+  CHECK(has(error_of("ports: ['${PORT}:80'], scale: 2"), "2 containers that publish port ${PORT}"));
+  CHECK(has(error_of("ports: ['80-81:80-81'], scale: 2"), "2 containers that publish ports 80-81"));
+  CHECK(has(error_of("ports: ['80-81:80'], scale: 3"), "3 containers that publish ports 80-81"));
+
+  const std::string first = "ports: ['80:8080']";
+  const std::string taken = "web already publishes port 80";
+  for (const char* same : {"ports: ['127.0.0.1:80:81']", "ports: ['79-80:79-80']", "ports: ['${PORT:-80}:80']"})
+    CHECK_MESSAGE(has(error_of(first, same), taken), same);
+  CHECK(has(error_of("ports: ['0.0.0.0:80:80']", "ports: ['127.0.0.1:80:80']"), taken));
+  CHECK(has(error_of("ports: ['80:80', '80:81']"), taken));
   for (const char* fine :
        {"ports: ['80:80/udp']", "ports: ['80:80'], scale: 0", "ports: ['80:80'], profiles: [debug]",
-        "ports: ['81-82:80'], scale: 2", "ports: ['80'], scale: 2", "ports: ['${PORT:-81}:80'], scale: '${COUNT:-1}'"})
-    CHECK_MESSAGE(error_of(first + "  api: {image: a, " + fine + "}") == "", fine);
+        "ports: ['81-82:80'], scale: 2", "ports: ['80'], scale: 2", "ports: ['${PORT:-81}:80'], scale: '${COUNT:-1}'",
+        "ports: ['0.0.0.0:81:80', '[::]:81:80']", "ports: ['${HTTP}:80', '${HTTPS}:443']"})
+    CHECK_MESSAGE(error_of(first, fine) == "", fine);
+}
+
+TEST_CASE("the value of an env file decides whether ports clash, and not the default") {
+  Hosts hosts("services:\n  web: {image: w, ports: ['80:80']}\n  api: {image: a, ports: ['${PORT:-80}:80']}\n",
+              "env_file = \"shop.env\"\n");
+  hosts.folder.write("shop.env", "PORT=81\n");
+  hosts.plan();
+  CHECK_MESSAGE(hosts.outcome.code == 0, hosts.outcome.err);
+  hosts.folder.write("shop.env", "PORT=80\n");
+  hosts.plan();
+  CHECK(has(hosts.outcome.err, "web already publishes port 80"));
+}
+
+TEST_CASE("a service host needs a number of containers that Compose accepts, and a name for each") {
+  CHECK(has(error_of("scale: -1"), "services.web.scale: \"-1\" is not a number"));
+  CHECK(has(error_of("deploy: {replicas: many}"), "services.web.deploy.replicas: \"many\""));
+  CHECK(has(error_of("scale: 2, deploy: {replicas: 3}"), "it is 2 and deploy.replicas is 3"));
+  CHECK(has(error_of("container_name: shop, scale: 2"), "would run 2 containers"));
+  CHECK(has(error_of("container_name: shop", "container_name: shop"), "the container of web"));
+  CHECK(error_of("container_name: shop", "scale: 2, deploy: {replicas: 2}") == "");
 }
 
 TEST_CASE("service hosts keep what Compose obeys and Swarm does not") {
