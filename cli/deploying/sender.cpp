@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "cli/process/process.hpp"
+#include "planner/base/docker/content_name.hpp"
 
 namespace cli {
 inline namespace deploying {
@@ -23,12 +24,24 @@ std::string path_of_object(const planner::deploy::Object& object) {
   return fmt::format("/{}s/{}", object.kind, url_encoded(object.id));
 }
 
+/// Docker's messages about secrets, and about the services that use them, contain their full names.
+std::string without_digests(std::string_view message) {
+  std::string result;
+  while (!message.empty()) {
+    const std::string_view word = message.substr(0, std::max<std::size_t>(message.find_first_of(" '\":,"), 1));
+    result += planner::docker::masked_secret_name(word);
+    message.remove_prefix(word.size());
+  }
+  return result;
+}
+
 Problem failure_to(std::string_view verb, const std::string& what, const HttpReply& reply, std::string service = "") {
   if (reply.status == 0)
     return {std::move(service),
             fmt::format("The manager did not answer the request to {} {}: {}", verb, what, reply.failure),
             "Run the same command again. It sends only what is still missing."};
-  return {std::move(service), fmt::format("Docker could not {} {}: {}", verb, what, message_of(reply))};
+  return {std::move(service),
+          fmt::format("Docker could not {} {}: {}", verb, what, without_digests(message_of(reply)))};
 }
 
 Problem changed_meanwhile(const std::string& service) {

@@ -316,8 +316,10 @@ Advice what_it_needs(const ProposalContext& context) {
           fmt::format("give {} a host port that no other service on its nodes has, or lower the reservations", name)};
   }
   if (context.cause == Cause::free_capacity)
-    return {
-        fmt::format("add nodes for {}, or lower the reservations, because the nodes that are left may be full", name)};
+    return {fmt::format(
+        "add nodes for {} that are large enough, or lower the reservations, because the nodes that are left "
+        "may be full",
+        name)};
   if (context.service && context.part.service.data.may_stay_behind())
     return {.action =
                 fmt::format("pin the tasks of {} to nodes in different locations, because each has its own data", name),

@@ -146,6 +146,27 @@ std::vector<model::Hazard> hazards_of(const model::Cluster& cluster, const std::
   return hazards;
 }
 
+/// Without a Swarm, HAProxy forwards the TCP ports that the service hosts publish with a number and on all addresses.
+std::vector<model::Hazard> hazards_on_hosts(const model::Cluster& cluster) {
+  const auto runs_haproxy = [](const model::Pool& pool) { return pool.role == model::Role::loadbalancer; };
+  const auto is_forwarded = [](const model::PortMapping& port) {
+    return port.published.is_given() && (port.protocol == "tcp" || !port.protocol);
+  };
+  const auto answers = [&](const model::Service& service) {
+    return service.placeholder || std::ranges::any_of(service.ports, is_forwarded);
+  };
+  if (cluster.network.own_balancer || cluster.services.empty() || cluster.services_unread ||
+      std::ranges::none_of(cluster.topology.pools, runs_haproxy) || std::ranges::any_of(cluster.services, answers))
+    return {};
+  return {{.rule = kUnansweredRule,
+           .service = "",
+           .harm = model::Harm::reach,
+           .condition = {kUnansweredRule, "no client needs the load balancers, which have no TCP port to forward to"},
+           .why = "no service publishes a TCP port with a fixed number on all addresses of its host",
+           .fix = "publish a port as in \"80:8080\". If you configure the load balancers yourself, set "
+                  "`own_balancer = true` under [network]"}};
+}
+
 }  // namespace
 
 bool BalancerReach::counts(model::PoolIndex pool, std::optional<model::NodeIndex> node) const {
@@ -164,6 +185,7 @@ bool BalancerReach::answers(const model::Topology& topology, model::PoolIndex po
 
 BalancerReach find_balancer_reach(const model::Cluster& cluster, const stackfile::Stack& stack) {
   const model::Topology& topology = cluster.topology;
+  if (cluster.control == model::Control::decentralized) return {std::nullopt, false, hazards_on_hosts(cluster)};
   if (cluster.network.own_balancer || std::ranges::none_of(topology.pools, is_balancer)) return {};
   const WaysIn ways = ways_in(cluster, stack);
   const std::vector<OpenPort> asked = asked_ports(cluster, ways.required);

@@ -6,6 +6,7 @@
 #include <array>
 
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/nearest.hpp"
 #include "planner/base/text/sources.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/intake/file_kind.hpp"
@@ -98,11 +99,19 @@ bool is_container(const yaml::YamlField& service) {
   return std::ranges::any_of(keys, [&](std::string_view key) { return service.value.find(key) != nullptr; });
 }
 
+bool has_name_for_docker(std::string_view path) { return stackfile::name_has_word(path, " compose stack swarm "); }
+
+bool is_misspelled_services(const yaml::YamlField& top) {
+  const auto has_image = [](const yaml::YamlField& service) { return service.value.find("image") != nullptr; };
+  return text::nearest(top.key, kSections) == "services" && std::ranges::any_of(top.value.entries, has_image);
+}
+
 /// Neither services of other programs (Symfony, GitLab CI) nor other settings.
 std::string why_other(const stackfile::StackFile& file) {
   const yaml::YamlField* services = file.root.find("services");
   if (services != nullptr)
     return std::ranges::any_of(services->value.entries, is_container) ? "" : "its services are no containers";
+  if (has_name_for_docker(file.file) && std::ranges::any_of(file.root.entries, is_misspelled_services)) return "";
   const auto known = [](const yaml::YamlField& entry) {
     return entry.key == "version" || entry.key == "name" || entry.key.starts_with("x-") ||
            std::ranges::find(kSections, entry.key) != kSections.end();
@@ -179,7 +188,7 @@ bool is_meant_for_docker(std::string_view name, std::string_view text) {
     return any_line(text, [&](std::string_view line) { return line.starts_with(start); });
   };
   if (has_line("services:") && has_line("    image:") && text.find("script:") == text.npos) return true;
-  return stackfile::name_has_word(name, " compose stack swarm ") || any_line(text, describes_container);
+  return has_name_for_docker(name) || any_line(text, describes_container);
 }
 
 bool has_table_of_spec(std::string_view text) {
@@ -198,7 +207,8 @@ Recognized recognize_text(std::string_view name, std::string_view text) {
   if (name.ends_with(".txt"))
     return live::is_part_without_nodes(text) ? Recognized{FoundKind::other, "has no nodes of a Swarm"}
                                              : Recognized{FoundKind::dump};
-  if (!may_hold_services(text)) return {FoundKind::other, "has no services"};
+  const bool may_have_typo = has_name_for_docker(name) && text.find("image:") != text.npos;
+  if (!may_hold_services(text) && !may_have_typo) return {FoundKind::other, "has no services"};
   if (has_template_syntax(text)) return {FoundKind::other, "is a template of another program"};
   return {FoundKind::stack};
 }

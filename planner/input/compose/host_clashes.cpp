@@ -8,32 +8,34 @@
 
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/docker/short_syntax.hpp"
+#include "planner/base/text/ascii.hpp"
 #include "planner/input/compose/steps.hpp"
 
 namespace planner::compose {
 namespace {
 
-struct HostPort {
-  std::string service, address, protocol;
-  docker::PortRange published, target;
+/// One entry of `ports`. Each container takes one of the published ports for each target.
+struct Publisher {
+  const yaml::YamlField* service;
+  const yaml::YamlValue* written;
+  docker::ShortPort port;
+  int containers;
 
-  /// For one target, Docker gives each container a free port of the range.
-  int most_containers() const { return target.count() == 1 ? published.count() : 1; }
+  const docker::PortRange& published() const { return *port.published; }
 };
 
 /// Returns nullopt if Docker may choose any port.
-std::optional<HostPort> host_port_of(const std::string& service, const yaml::YamlValue& port) {
-  const auto field = [&](std::string_view key) { return *docker::read_text(port.get(key)); };
-  const std::optional<docker::ShortPort> parsed =
-      port.is_scalar()
-          ? docker::parse_port(*docker::read_text(&port))
+std::optional<docker::ShortPort> read_published(const yaml::YamlValue& written) {
+  const auto field = [&](std::string_view key) { return *docker::read_text(written.get(key)); };
+  std::optional<docker::ShortPort> port =
+      written.is_scalar()
+          ? docker::parse_port(*docker::read_text(&written))
           : docker::ShortPort{.address = field("host_ip"),
                               .published = docker::parse_port_range(field("published")),
                               .target = docker::parse_port_range(field("target")).value_or(docker::PortRange{}),
-                              .protocol = field("protocol").empty() ? "tcp" : field("protocol")};
-  if (!parsed || !parsed->published || (parsed->published->first == 0 && parsed->published->variable.empty()))
-    return std::nullopt;
-  return HostPort{service, parsed->address, parsed->protocol, *parsed->published, parsed->target};
+                              .protocol = field("protocol").empty() ? "tcp" : text::lower_case(field("protocol"))};
+  if (port && port->published && (port->published->first > 0 || !port->published->variable.empty())) return port;
+  return std::nullopt;
 }
 
 bool covers(std::string_view address, std::string_view other) {
@@ -42,19 +44,15 @@ bool covers(std::string_view address, std::string_view other) {
 }
 
 /// Compose takes an entry that a service repeats only once.
-bool is_repeated(const HostPort& a, const HostPort& b) {
-  return a.service == b.service && a.address == b.address &&
-         a.published.first - a.target.first == b.published.first - b.target.first;
+bool is_repeated(const Publisher& a, const Publisher& b) {
+  const auto address = [](const Publisher& each) { return each.port.address.empty() ? "0.0.0.0" : each.port.address; };
+  const auto shift = [](const Publisher& each) { return each.published().first - each.port.target.first; };
+  return a.service == b.service && address(a) == address(b) && shift(a) == shift(b);
 }
 
-bool overlap(const docker::PortRange& a, const docker::PortRange& b) {
-  return a.variable == b.variable && a.first <= b.last && b.first <= a.last;
-}
-
-bool clash(const HostPort& a, const HostPort& b) {
-  return overlap(a.published, b.published) && a.protocol == b.protocol && !is_repeated(a, b) &&
-         a.most_containers() == 1 && b.most_containers() == 1 &&
-         (covers(a.address, b.address) || covers(b.address, a.address));
+bool exclude_each_other(const Publisher& a, const Publisher& b) {
+  return a.published().variable == b.published().variable && a.port.protocol == b.port.protocol && !is_repeated(a, b) &&
+         (covers(a.port.address, b.port.address) || covers(b.port.address, a.port.address));
 }
 
 std::string words_of(const docker::PortRange& ports) {
@@ -64,7 +62,7 @@ std::string words_of(const docker::PortRange& ports) {
 
 struct Host {
   Conversion& conversion;
-  std::vector<HostPort> ports = {};
+  std::map<int, std::vector<const Publisher*>> publishers_by_port = {};
   std::map<std::string, std::string> services_by_container = {};
 
   void refuse(const yaml::YamlField& service, std::string_view key, const yaml::YamlValue& at, std::string_view message,
@@ -73,7 +71,7 @@ struct Host {
   }
   int containers_of(const yaml::YamlField& service) const;
   void take_name(const yaml::YamlField& service, const yaml::YamlValue& written, int containers);
-  void take_port(const yaml::YamlField& service, const yaml::YamlValue& written, int containers);
+  void take_ports(const Publisher& publisher);
 };
 
 /// Returns 1 if a variable without a default decides the number. Reports a number that Compose refuses.
@@ -111,21 +109,32 @@ void Host::take_name(const yaml::YamlField& service, const yaml::YamlValue& writ
            "give one of them another name");
 }
 
-void Host::take_port(const yaml::YamlField& service, const yaml::YamlValue& written, int containers) {
-  const std::optional<HostPort> port = host_port_of(service.key, written);
-  if (!port) return;
-  const auto other = std::ranges::find_if(ports, [&](const HostPort& each) { return clash(each, *port); });
-  if (containers > port->most_containers())
-    refuse(service, "ports", written,
-           fmt::format("each host would run {} containers that publish {}, and only {} can start", containers,
-                       words_of(port->published), port->most_containers()),
-           "remove replicas or scale, because every service host runs the service already");
-  else if (other != ports.end())
-    refuse(service, "ports", written,
-           fmt::format("{} already publishes {} on each host, so this container cannot start", other->service,
-                       words_of(other->published)),
-           "publish another port");
-  ports.push_back(*port);
+void Host::take_ports(const Publisher& publisher) {
+  const docker::PortRange& range = publisher.published();
+  std::int64_t missing = std::int64_t{publisher.containers} * publisher.port.target.count();
+  const Publisher* rival = nullptr;
+  for (int port = range.first; port <= range.last && missing > 0; ++port) {
+    std::vector<const Publisher*>& others = publishers_by_port[port];
+    const auto other = std::ranges::find_if(others, [&](auto* each) { return exclude_each_other(*each, publisher); });
+    if (other != others.end()) {
+      rival = *other;
+    } else {
+      others.push_back(&publisher);
+      --missing;
+    }
+  }
+  if (missing == 0) return;
+  const std::string or_set = range.variable.empty() ? "" : "; or set the variable in an env file of the spec";
+  if (rival != nullptr)
+    refuse(*publisher.service, "ports", *publisher.written,
+           fmt::format("{} also publishes {} on each host, so not all containers can start", rival->service->key,
+                       words_of(rival->published())),
+           "publish another port" + or_set);
+  else
+    refuse(*publisher.service, "ports", *publisher.written,
+           fmt::format("each host would run {} containers that publish {}, and only {} can start", publisher.containers,
+                       words_of(range), range.count() / publisher.port.target.count()),
+           "remove replicas or scale, because every service host runs the service already" + or_set);
 }
 
 }  // namespace
@@ -133,13 +142,19 @@ void Host::take_port(const yaml::YamlField& service, const yaml::YamlValue& writ
 void check_clashes_on_host(Conversion& conversion, const yaml::YamlValue& services) {
   if (conversion.keeps_variables()) return;  // The first conversion has checked the values that are known.
   Host host{conversion};
+  std::vector<Publisher> publishers;
   for (const yaml::YamlField& service : services.entries) {
-    const int containers = host.containers_of(service);
     if (service.value.find("profiles") != nullptr) continue;
+    const int containers = host.containers_of(service);
     if (const yaml::YamlValue* name = service.value.get("container_name")) host.take_name(service, *name, containers);
-    if (const yaml::YamlValue* ports = service.value.get("ports"); ports != nullptr && containers > 0)
-      for (const yaml::YamlValue& port : ports->items) host.take_port(service, port, containers);
+    if (const yaml::YamlValue* ports = service.value.get("ports"))
+      for (const yaml::YamlValue& written : ports->items)
+        if (std::optional<docker::ShortPort> port = read_published(written))
+          publishers.push_back({&service, &written, std::move(*port), containers});
   }
+  // If the range that ends first takes its lowest free ports first, then only a real shortage is refused.
+  std::ranges::stable_sort(publishers, {}, [](const Publisher& each) { return each.published().last; });
+  for (const Publisher& publisher : publishers) host.take_ports(publisher);
 }
 
 }  // namespace planner::compose

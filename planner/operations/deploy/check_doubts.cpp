@@ -1,4 +1,6 @@
 // Refuses a deploy for a problem of the files, but only if it would do a harm that the running service does not have.
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "planner/operations/deploy/service_data.hpp"
@@ -54,9 +56,27 @@ void refuse_for_doubt(const Check& check, const ServiceChange& change, Problem p
   check.refuse(std::move(problem));
 }
 
+/// Docker silently leaves out a variable that `environment` only names, if the shell does not set it.
+void check_bare_variables(const Check& check, const ServiceChange& change) {
+  if (change.running == nullptr || change.requested == nullptr || change.action == Action::none) return;
+  for (const model::Pair& variable : change.target.service.env) {
+    const auto has_value_now = [&](const model::Pair& running) {
+      return running.name == *variable.name && running.has_value();
+    };
+    if (!variable.value.is_given() && std::ranges::any_of(change.running->service.env, has_value_now))
+      check.refuse(
+          {change.name(),
+           fmt::format("The variable {} is not set, so {} would lose its value.", *variable.name, change.name()),
+           "Set it in your shell or in an env file. If the service no longer needs it, remove it from its "
+           "environment."});
+  }
+}
+
 }  // namespace
 
 void check_doubts(const Check& check) {
+  for (const StackChanges& stack : check.changes.stacks)
+    for (const ServiceChange& change : stack.services) check_bare_variables(check, change);
   for (const StackChanges& stack : check.changes.stacks)
     for (const Doubt& doubt : stack.stack->doubts)
       for (const Doubt::Setting& setting : doubt.settings)

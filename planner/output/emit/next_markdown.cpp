@@ -448,9 +448,9 @@ Markdown decentralized(const report::Report& report) {
     text += "4. The spec has no load balancer, so point your own at the service hosts.\n\n";
   else
     text += Markdown(
-        "4. Point each zone's load balancer ({} in all) at the service hosts of its own zone. `plan` writes "
-        "`haproxy.sh`, which does it, once each of these machines has an `address` in the spec.\n",
-        counts.loadbalancer);
+        "4. Point each zone's load balancer ({} in all) at the service hosts of its own zone. `plan` has not written "
+        "`haproxy.sh`, which does it, because {}.\n",
+        counts.loadbalancer, scripts::missing_haproxy_script(facts.cluster));
   const Markdown dns = dns::dns_section(facts);
   if (dns.empty() && counts.loadbalancer > 0) text += unplanned_dns_step(5);
   text += dns + firewall_section(facts.cluster);

@@ -2,8 +2,8 @@
 import os
 
 import typed_env_files
-from deploy_runs import (AT_DEPLOY, LAYOUT, SWARMPLAN, edit, main, planned_web, read, run, swarmplan, without_client,
-                         write)
+from deploy_runs import (AT_DEPLOY, LAYOUT, SWARMPLAN, edit, empty_swarm, main, planned_web, read, run, swarmplan,
+                         without_client, write)
 from with_values import WithValues, filled, filled_web
 
 SHORT_WAIT = {"update_config": {"monitor": "1ms"}}
@@ -238,6 +238,20 @@ class ThroughDocker(WithValues):
     def test_a_deploy_leaves_an_empty_entry_empty(self):
         self.project(environment=["MODE=", "TAG=${NONE:-}"], deploy=SHORT_WAIT)
         self.assertEqual(self.assert_deploys(shell={"MODE": "a", "TAG": "2"}).environment, {"MODE": "", "TAG": ""})
+
+    def test_a_bare_name_that_is_not_set_does_not_remove_a_running_value(self):
+        self.project(env="", environment=["DB_PASSWORD", "PROXY"], deploy=SHORT_WAIT)
+        write("stack.yml", read("compose.yml"))
+        for options in [], ["-c", "stack.yml", "shop"]:
+            with self.subTest(options), empty_swarm() as swarm:
+                self.assert_deploys(*options, swarm=swarm, shell={"DB_PASSWORD": "first-secret"})
+                self.assert_refuses("DB_PASSWORD is not set, so shop_web would lose", *options, swarm=swarm)
+                web = self.assert_deploys(*options, swarm=swarm, shell={"DB_PASSWORD": ""})
+                self.assertEqual(web.environment["DB_PASSWORD"], "")
+        with empty_swarm() as swarm:
+            self.assert_deploys(swarm=swarm, shell={"DB_PASSWORD": "first-secret"})
+            self.project(env="", environment=["PROXY"], deploy=SHORT_WAIT)
+            self.assertNotIn("DB_PASSWORD", self.assert_deploys(swarm=swarm).environment)
 
     def test_numbers_booleans_and_braces(self):
         self.project(env="N=03\nYES=yes\nTEXT='{{ title }}$'\n", read_only="${YES}", deploy={"replicas": "${N}"},

@@ -13,6 +13,7 @@ CASES = [
     (PORT_80, "ports: ['80:80/udp']", True),
     (PORT_80, "ports: ['${PORT:-80}:80']", False),
     (PORT_80, "ports: [{target: 80, published: '${PORT:-80}'}]", False),
+    (PORT_80, "ports: [{target: 80, published: 80, protocol: TCP}]", False),
     (PORT_80, "ports: ['${PORT:-81}:80']", True),
     (PORT_80, "ports: ['79-80:79-80']", False),
     (PORT_80, "ports: ['127.0.0.1:80:80']", False),
@@ -22,10 +23,15 @@ CASES = [
     ("ports: ['127.0.0.2:80:80']", "ports: ['127.0.0.1:80:80']", True),
     ("ports: ['0.0.0.0:80:80', '[::]:80:80']", "", True),
     ("ports: ['80:80', '80:80']", "", True),
+    ("ports: ['80:80', '0.0.0.0:80:80']", "", True),
     ("ports: ['80:80', '80:81']", "", False),
     ("ports: ['${PORT:-80}:80'], scale: 2", "", False),
     ("ports: ['81-82:80'], scale: 2", "", True),
     ("ports: ['81-82:80'], scale: 3", "", False),
+    ("ports: ['80-81:80'], scale: 2", PORT_80, False),
+    ("ports: ['80:80', '81:81']", "ports: ['80-81:80']", False),
+    ("ports: ['80-82:80'], scale: 2", "ports: ['80-82:80'], scale: 2", False),
+    ("ports: ['80-83:80'], scale: 2", "ports: ['80-83:80'], scale: 2", True),
     ("ports: ['80'], scale: 2", "", True),
     ("scale: -1", "", False),
     ("deploy: {replicas: many}", "", False),
@@ -46,12 +52,13 @@ def main():
     compose = "docker", "-H", "unix:///run/engines/a.sock", "compose", "-p", "shop"
     for web, api, starts in CASES:
         pathlib.Path("compose.yml").write_text(f"services:\n  web: {{{common}, {web}}}\n  api: {{{common}, {api}}}\n")
-        for command in ("swarmplan", "stack", "--file", "compose.yml"), (*compose, "up", "-d"):
-            code, output = lab.run(*command)
-            assert (code == 0) == starts, (web, api, command, output)
+        code, output = lab.run("swarmplan", "plan")
+        assert code == 0 if starts else code == 2 and "[invalid-compose]" in output, (web, api, output)
+        code, output = lab.run(*compose, "up", "-d")
+        assert (code == 0) == starts, (web, api, output)
         for container in lab.docker("ps", "-aq", on="a").split():
             lab.docker("rm", "-f", container, on="a")
-        print("starts:" if starts else "refused:", web, "|", api, flush=True)
+        print("starts:" if starts else "refused:", web, "|", api, "|", output.splitlines()[-1], flush=True)
 
 
 main()

@@ -35,14 +35,13 @@ text::Finding finding_of(const model::Cluster& cluster, const model::StackSource
                   "Compose reads that file, but the stack would be deployed without its values"},
       .where = first.where,
       .help = fmt::format("under [{}], write `env_file = {}` to use its values, or `env_file = []` if the file is "
-                          "not meant for the Swarm",
+                          "not meant for this cluster",
                           stack.of_cluster ? "stack" : "stacks." + stack.name, toml_text::TomlLanguage::quote(path)),
       .settings = env.settings};
 }
 
 std::vector<text::Finding> check(const Facts& facts) {
   const model::Cluster& cluster = facts.cluster;
-  if (cluster.control == model::Control::decentralized) return {};  // NEXT.md copies the file.
   std::vector<text::Finding> findings;
   for (const model::StackSource& stack : cluster.stacks) {
     if (stack.as_written || stack.files.empty()) continue;

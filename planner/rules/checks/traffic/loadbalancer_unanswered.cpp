@@ -1,4 +1,4 @@
-// Reports load balancers of a Swarm on which no port of the application is open.
+// Reports load balancers through which no request reaches the application.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -12,6 +12,14 @@ namespace {
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   for (const model::Hazard& hazard : application::find_balancer_reach(facts.cluster, facts.stack).hazards) {
+    if (hazard.service.empty()) {
+      findings.push_back(
+          {.severity = text::Severity::warning,
+           .message = {hazard.why, "plan writes no haproxy.sh, and the load balancers refuse every request"},
+           .where = facts.cluster.services.front().where,
+           .help = hazard.fix});
+      continue;
+    }
     const bool is_condition = hazard.kind == text::Bearing::Kind::condition;
     const auto service = std::ranges::find(facts.cluster.services, hazard.service, &model::Service::declared_name);
     findings.push_back(

@@ -197,6 +197,22 @@ TEST_CASE("--format writes over an earlier report, and over no input") {
   CHECK(has(lint_all(folder, {"--format", "sarif=-"}).out, "stack-key-unknown"));
 }
 
+TEST_CASE("a misspelled key services does not hide a stack file in a folder") {
+  const auto outcome = [](const std::string& name, const std::string& text) {
+    const TemporaryFolder folder;
+    folder.write("ok.yml", kWeb);
+    folder.write(name, text);
+    return lint_all(folder);
+  };
+  for (const char* name : {"stack.yml", "compose.yml"})
+    for (const std::string key : {"servics", "service", "Services"}) {
+      const Outcome linted = outcome(name, "version: \"3.8\"\n" + key + ":\n  web: {image: w}\n");
+      CHECK_MESSAGE((linted.code == 1 && has(linted.out, "stack-key-unknown")), name, key, linted.out, linted.err);
+    }
+  CHECK(outcome("values.yaml", "service:\n  main: {image: w}\n").code == 0);
+  CHECK(outcome("stack.yaml", "resolver: lts-22.0\ndocker:\n  image: haskell:9\n").code == 0);
+}
+
 TEST_CASE("a very large file is left alone unless it begins like a dump") {
   const TemporaryFolder folder;
   folder.write("stack.yml", kWeb);

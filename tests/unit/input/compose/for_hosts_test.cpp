@@ -56,11 +56,15 @@ TEST_CASE("only one container on a service host can publish a port") {
   CHECK(has(error_of("ports: ['80-81:80'], scale: 3"), "3 containers that publish ports 80-81"));
 
   const std::string first = "ports: ['80:8080']";
-  const std::string taken = "web already publishes port 80";
+  const std::string taken = "web also publishes port 80";
   for (const char* same : {"ports: ['127.0.0.1:80:81']", "ports: ['79-80:79-80']", "ports: ['${PORT:-80}:80']"})
     CHECK_MESSAGE(has(error_of(first, same), taken), same);
   CHECK(has(error_of("ports: ['0.0.0.0:80:80']", "ports: ['127.0.0.1:80:80']"), taken));
   CHECK(has(error_of("ports: ['80:80', '80:81']"), taken));
+  CHECK(has(error_of("ports: ['80-81:80'], scale: 2", "ports: ['80:80']"), "api also publishes port 80"));
+  CHECK(has(error_of("ports: ['80-82:80'], scale: 2", "ports: ['80-82:80'], scale: 2"), "also publishes ports 80-82"));
+  CHECK(error_of("ports: ['80-83:80'], scale: 2", "ports: ['80-83:80'], scale: 2") == "");
+  CHECK(error_of("ports: ['80:80', '0.0.0.0:80:80']", "scale: 2, deploy: {replicas: 3}, profiles: [debug]") == "");
   for (const char* fine :
        {"ports: ['80:80/udp']", "ports: ['80:80'], scale: 0", "ports: ['80:80'], profiles: [debug]",
         "ports: ['81-82:80'], scale: 2", "ports: ['80'], scale: 2", "ports: ['${PORT:-81}:80'], scale: '${COUNT:-1}'",
@@ -76,7 +80,7 @@ TEST_CASE("the value of an env file decides whether ports clash, and not the def
   CHECK_MESSAGE(hosts.outcome.code == 0, hosts.outcome.err);
   hosts.folder.write("shop.env", "PORT=80\n");
   hosts.plan();
-  CHECK(has(hosts.outcome.err, "web already publishes port 80"));
+  CHECK(has(hosts.outcome.err, "web also publishes port 80"));
 }
 
 TEST_CASE("a service host needs a number of containers that Compose accepts, and a name for each") {
@@ -86,6 +90,34 @@ TEST_CASE("a service host needs a number of containers that Compose accepts, and
   CHECK(has(error_of("container_name: shop, scale: 2"), "would run 2 containers"));
   CHECK(has(error_of("container_name: shop", "container_name: shop"), "the container of web"));
   CHECK(error_of("container_name: shop", "scale: 2, deploy: {replicas: 2}") == "");
+}
+
+TEST_CASE("the .env of the project is not ignored, so it cannot open a private port") {
+  const std::string compose = "services:\n  web: {image: w, ports: ['${BIND:-0.0.0.0}:9090:90', '${PORT:-80}:80']}\n";
+  Hosts unnamed(compose), named(compose, "env_file = \".env\"\n");
+  for (Hosts* hosts : {&unnamed, &named}) {
+    hosts->folder.write(".env", "BIND=127.0.0.1\nPORT=81\n");
+    hosts->plan();
+  }
+  CHECK(unnamed.outcome.code == 1);
+  CHECK(has(unnamed.outcome.out + unnamed.outcome.err, "dot-env-unread"));
+  CHECK(has(named.file("haproxy.sh"), "plan() {\n  publish 81 tcp\n  region"));
+}
+
+TEST_CASE("load balancers that have no port to forward to are not said to serve clients") {
+  const auto output = [](const std::string& keys, const char* command, const std::string& more = "") {
+    const Hosts hosts("services:\n  web: {image: w, " + keys + "}\n", more);
+    return run({command, hosts.folder.file("cluster.toml"), "--format", "json"}).out;
+  };
+  for (const char* command : {"lint", "report"}) {
+    for (const char* closed : {"", "ports: ['127.0.0.1:80:80']", "ports: ['80']", "ports: ['80:80/udp']"})
+      CHECK_MESSAGE(has(output(closed, command), "loadbalancer-unanswered"), closed);
+    for (const char* open : {"ports: ['80:80']", "ports: ['${PORT}:80']"})
+      CHECK_MESSAGE(!has(output(open, command), "loadbalancer-unanswered"), open);
+    CHECK(!has(output("network_mode: host", command, "[network]\nown_balancer = true\n"), "loadbalancer-unanswered"));
+  }
+  CHECK(has(output("", "report"), "no client needs the load balancers"));
+  CHECK(has(Hosts("services:\n  web: {image: w}\n").file("NEXT.md"), "because no service publishes a TCP port"));
 }
 
 TEST_CASE("service hosts keep what Compose obeys and Swarm does not") {
