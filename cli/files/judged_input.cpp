@@ -16,11 +16,15 @@ namespace cli {
 namespace {
 
 /// Among the kinds of file that are recognised by content, only a stack file is accepted as a stack and refused as a
-/// layout. If the content is ambiguous and `several` files were given, the file name decides.
+/// layout. If the content is ambiguous and `several` files were given, the file name decides. So it does for one file
+/// that begins like YAML.
 bool is_stack_file(const std::string& name, const std::string& text, bool several) {
   using planner::intake::refuse_kind;
   using planner::intake::Wanted;
-  const bool named = several && planner::intake::kind_of(name, text) == planner::intake::FileKind::stack;
+  const auto is_yaml = [](std::string_view file, std::string_view content) {
+    return planner::intake::kind_of(file, content) == planner::intake::FileKind::stack;
+  };
+  const bool named = several ? is_yaml(name, text) : is_yaml(name, "") && is_yaml("-", text);
   return (named || refuse_kind(text, name, Wanted::layout)) && !refuse_kind(text, name, Wanted::stack);
 }
 

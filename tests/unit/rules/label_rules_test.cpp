@@ -84,7 +84,7 @@ TEST_CASE("a spread over the label of a constraint never asks for that label on 
 TEST_CASE("placeholder services and decentralized plans are not judged") {
   CHECK(judge_spec(zones).empty());
   CHECK(on_labels("[fra]\na = { loadbalancer = 1, services = 2 }\n[services.api]\nimage = \"x:1\"\nreplicas = 1\n"
-                   "spread = [\"disk\"]\nwhere = [\"node.labels.disk == ssd\"]\n")
+                  "spread = [\"disk\"]\nwhere = [\"node.labels.disk == ssd\"]\nports = [\"80:80\"]\n")
             .empty());
 }
 

@@ -213,6 +213,13 @@ TEST_CASE("a misspelled key services does not hide a stack file in a folder") {
   CHECK(outcome("stack.yaml", "resolver: lts-22.0\ndocker:\n  image: haskell:9\n").code == 0);
 }
 
+TEST_CASE("report names a misspelled key services, and does not take the file for TOML") {
+  const TemporaryFolder folder;
+  const Outcome outcome = run({"report", folder.write("stack.yml", "servics:\n  web: {image: w}\n")});
+  CHECK(outcome.code == 2);
+  CHECK_MESSAGE(has(outcome.out + outcome.err, "did you mean services?"), outcome.out, outcome.err);
+}
+
 TEST_CASE("a very large file is left alone unless it begins like a dump") {
   const TemporaryFolder folder;
   folder.write("stack.yml", kWeb);
