@@ -150,10 +150,10 @@ std::vector<model::Hazard> hazards_of(const model::Cluster& cluster, const std::
 std::vector<model::Hazard> hazards_on_hosts(const model::Cluster& cluster) {
   const auto runs_haproxy = [](const model::Pool& pool) { return pool.role == model::Role::loadbalancer; };
   const auto is_forwarded = [](const model::PortMapping& port) {
-    return port.published.is_given() && (port.protocol == "tcp" || !port.protocol);
+    return port.published && port.protocol == "tcp" && !port.has_variable();
   };
   const auto answers = [&](const model::Service& service) {
-    return service.placeholder || std::ranges::any_of(service.ports, is_forwarded);
+    return service.placeholder || (service.count() > 0 && std::ranges::any_of(service.ports, is_forwarded));
   };
   if (cluster.network.own_balancer || cluster.services.empty() || cluster.services_unread ||
       std::ranges::none_of(cluster.topology.pools, runs_haproxy) || std::ranges::any_of(cluster.services, answers))

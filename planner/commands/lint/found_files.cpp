@@ -101,9 +101,14 @@ bool is_container(const yaml::YamlField& service) {
 
 bool has_name_for_docker(std::string_view path) { return stackfile::name_has_word(path, " compose stack swarm "); }
 
+bool resembles_services(std::string_view key) {
+  constexpr std::string_view kKey = "services";
+  return key.size() <= kKey.size() + 1 && text::edit_distance(text::lower_case(key), kKey) <= 1;
+}
+
 bool is_misspelled_services(const yaml::YamlField& top) {
   const auto has_image = [](const yaml::YamlField& service) { return service.value.find("image") != nullptr; };
-  return text::nearest(top.key, kSections) == "services" && std::ranges::any_of(top.value.entries, has_image);
+  return resembles_services(top.key) && std::ranges::any_of(top.value.entries, has_image);
 }
 
 /// Neither services of other programs (Symfony, GitLab CI) nor other settings.
@@ -207,8 +212,9 @@ Recognized recognize_text(std::string_view name, std::string_view text) {
   if (name.ends_with(".txt"))
     return live::is_part_without_nodes(text) ? Recognized{FoundKind::other, "has no nodes of a Swarm"}
                                              : Recognized{FoundKind::dump};
-  const bool may_have_typo = has_name_for_docker(name) && text.find("image:") != text.npos;
-  if (!may_hold_services(text) && !may_have_typo) return {FoundKind::other, "has no services"};
+  const auto has_typo = [](std::string_view line) { return resembles_services(line.substr(0, line.find(':'))); };
+  if (!may_hold_services(text) && !(has_name_for_docker(name) && any_line(text, has_typo)))
+    return {FoundKind::other, "has no services"};
   if (has_template_syntax(text)) return {FoundKind::other, "is a template of another program"};
   return {FoundKind::stack};
 }

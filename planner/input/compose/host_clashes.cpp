@@ -47,7 +47,9 @@ bool covers(std::string_view address, std::string_view other) {
 bool is_repeated(const Publisher& a, const Publisher& b) {
   const auto address = [](const Publisher& each) { return each.port.address.empty() ? "0.0.0.0" : each.port.address; };
   const auto shift = [](const Publisher& each) { return each.published().first - each.port.target.first; };
-  return a.service == b.service && address(a) == address(b) && shift(a) == shift(b);
+  const auto spare = [](const Publisher& each) { return each.published().count() - each.port.target.count(); };
+  return a.service == b.service && address(a) == address(b) && shift(a) == shift(b) && spare(a) == spare(b) &&
+         (spare(a) == 0 || a.published().first == b.published().first);
 }
 
 bool exclude_each_other(const Publisher& a, const Publisher& b) {

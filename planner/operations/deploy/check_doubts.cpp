@@ -56,7 +56,7 @@ void refuse_for_doubt(const Check& check, const ServiceChange& change, Problem p
   check.refuse(std::move(problem));
 }
 
-/// Docker silently leaves out a variable that `environment` only names, if the shell does not set it.
+/// A variable that `environment` only names gets no value if it is not set, and Docker does not warn of that.
 void check_bare_variables(const Check& check, const ServiceChange& change) {
   if (change.running == nullptr || change.requested == nullptr || change.action == Action::none) return;
   for (const model::Pair& variable : change.target.service.env) {

@@ -109,7 +109,7 @@ class Command(OnSwarm):
         name = min(self.swarm.objects("secret"))
         self.swarm.refuse("update", "service", f"secret references '{name}' and 'b' conflict; secret not found: {name}")
         write("key", "five-secret")
-        refused = self.deploy(1, says="secret references 'shop_key-***masked***' and 'b' conflict")
+        refused = self.deploy(1, says=r"secret references 'shop_key-\*+masked\*+' and 'b' conflict")
         self.assertNotRegex(refused.output, "key-[0-9a-f]{12}")
 
     def test_wait_fails_if_something_else_runs(self):

@@ -242,7 +242,7 @@ class ThroughDocker(WithValues):
     def test_a_bare_name_that_is_not_set_does_not_remove_a_running_value(self):
         self.project(env="", environment=["DB_PASSWORD", "PROXY"], deploy=SHORT_WAIT)
         write("stack.yml", read("compose.yml"))
-        for options in [], ["-c", "stack.yml", "shop"]:
+        for options in ["--allow", "swarm"], ["-c", "stack.yml", "shop"]:
             with self.subTest(options), empty_swarm() as swarm:
                 self.assert_deploys(*options, swarm=swarm, shell={"DB_PASSWORD": "first-secret"})
                 self.assert_refuses("DB_PASSWORD is not set, so shop_web would lose", *options, swarm=swarm)
@@ -251,7 +251,7 @@ class ThroughDocker(WithValues):
         with empty_swarm() as swarm:
             self.assert_deploys(swarm=swarm, shell={"DB_PASSWORD": "first-secret"})
             self.project(env="", environment=["PROXY"], deploy=SHORT_WAIT)
-            self.assertNotIn("DB_PASSWORD", self.assert_deploys(swarm=swarm).environment)
+            self.assertNotIn("DB_PASSWORD", self.assert_deploys("--allow", "swarm", swarm=swarm).environment)
 
     def test_numbers_booleans_and_braces(self):
         self.project(env="N=03\nYES=yes\nTEXT='{{ title }}$'\n", read_only="${YES}", deploy={"replicas": "${N}"},

@@ -32,6 +32,7 @@ CASES = [
     ("ports: ['80:80', '81:81']", "ports: ['80-81:80']", False),
     ("ports: ['80-82:80'], scale: 2", "ports: ['80-82:80'], scale: 2", False),
     ("ports: ['80-83:80'], scale: 2", "ports: ['80-83:80'], scale: 2", True),
+    ("ports: ['80-81:80', '81-82:81'], scale: 2", "", False),
     ("ports: ['80'], scale: 2", "", True),
     ("scale: -1", "", False),
     ("deploy: {replicas: many}", "", False),

@@ -61,6 +61,7 @@ TEST_CASE("only one container on a service host can publish a port") {
     CHECK_MESSAGE(has(error_of(first, same), taken), same);
   CHECK(has(error_of("ports: ['0.0.0.0:80:80']", "ports: ['127.0.0.1:80:80']"), taken));
   CHECK(has(error_of("ports: ['80:80', '80:81']"), taken));
+  CHECK(has(error_of("ports: ['80-81:80', '81-82:81'], scale: 2"), "web also publishes ports 80-81"));
   CHECK(has(error_of("ports: ['80-81:80'], scale: 2", "ports: ['80:80']"), "api also publishes port 80"));
   CHECK(has(error_of("ports: ['80-82:80'], scale: 2", "ports: ['80-82:80'], scale: 2"), "also publishes ports 80-82"));
   CHECK(error_of("ports: ['80-83:80'], scale: 2", "ports: ['80-83:80'], scale: 2") == "");
@@ -110,9 +111,10 @@ TEST_CASE("load balancers that have no port to forward to are not said to serve 
     return run({command, hosts.folder.file("cluster.toml"), "--format", "json"}).out;
   };
   for (const char* command : {"lint", "report"}) {
-    for (const char* closed : {"", "ports: ['127.0.0.1:80:80']", "ports: ['80']", "ports: ['80:80/udp']"})
+    for (const char* closed : {"", "ports: ['127.0.0.1:80:80']", "ports: ['80']", "ports: ['80:80/udp']",
+                               "ports: ['${PORT}:80']", "ports: ['80:80'], scale: 0"})
       CHECK_MESSAGE(has(output(closed, command), "loadbalancer-unanswered"), closed);
-    for (const char* open : {"ports: ['80:80']", "ports: ['${PORT}:80']"})
+    for (const char* open : {"ports: ['80:80']", "ports: ['${PORT:-80}:80']", "ports: ['80:80'], scale: '${COUNT}'"})
       CHECK_MESSAGE(!has(output(open, command), "loadbalancer-unanswered"), open);
     CHECK(!has(output("network_mode: host", command, "[network]\nown_balancer = true\n"), "loadbalancer-unanswered"));
   }
