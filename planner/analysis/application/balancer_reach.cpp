@@ -146,25 +146,53 @@ std::vector<model::Hazard> hazards_of(const model::Cluster& cluster, const std::
   return hazards;
 }
 
+constexpr const char* kOwnBalancer =
+    "if you configure the load balancers yourself, set `own_balancer = true` under [network]";
+
+bool is_forwarded(const model::PortMapping& port) {
+  return port.published && port.protocol == "tcp" && !port.has_variable();
+}
+
+model::Hazard hazard_of_no_port() {
+  return {.rule = kUnansweredRule,
+          .service = "",
+          .harm = model::Harm::reach,
+          .condition = {kUnansweredRule, "no client needs the load balancers, which have no TCP port to forward to"},
+          .why = "no service publishes a TCP port with a fixed number on all addresses of its host",
+          .fix = fmt::format("publish a port as in \"80:8080\"; or, {}", kOwnBalancer)};
+}
+
+model::Hazard hazard_of_other_port(const model::Service& service, const model::PortMapping& port) {
+  const bool has_variable = port.has_variable();
+  return {.rule = kUnansweredRule,
+          .service = service.name,
+          .harm = model::Harm::reach,
+          .condition = {kUnansweredRule,
+                        "no client needs the load balancers for the ports of {} that they do not forward",
+                        {service.name}},
+          .why = has_variable ? fmt::format("a port of {} is a variable without a value", service.name)
+                              : fmt::format("{} publishes port {}/{}, but HAProxy knows only TCP", service.name,
+                                            *port.published, *port.protocol),
+          .fix = has_variable ? "set the variable in an env file of the spec" : kOwnBalancer};
+}
+
 /// Without a Swarm, HAProxy forwards the TCP ports that the service hosts publish with a number and on all addresses.
 std::vector<model::Hazard> hazards_on_hosts(const model::Cluster& cluster) {
   const auto runs_haproxy = [](const model::Pool& pool) { return pool.role == model::Role::loadbalancer; };
-  const auto is_forwarded = [](const model::PortMapping& port) {
-    return port.published && port.protocol == "tcp" && !port.has_variable();
-  };
-  const auto answers = [&](const model::Service& service) {
-    return service.placeholder || (service.count() > 0 && std::ranges::any_of(service.ports, is_forwarded));
-  };
   if (cluster.network.own_balancer || cluster.services.empty() || cluster.services_unread ||
-      std::ranges::none_of(cluster.topology.pools, runs_haproxy) || std::ranges::any_of(cluster.services, answers))
+      std::ranges::none_of(cluster.topology.pools, runs_haproxy))
     return {};
-  return {{.rule = kUnansweredRule,
-           .service = "",
-           .harm = model::Harm::reach,
-           .condition = {kUnansweredRule, "no client needs the load balancers, which have no TCP port to forward to"},
-           .why = "no service publishes a TCP port with a fixed number on all addresses of its host",
-           .fix = "publish a port as in \"80:8080\". If you configure the load balancers yourself, set "
-                  "`own_balancer = true` under [network]"}};
+  std::vector<model::Hazard> hazards;
+  bool answers = false;
+  for (const model::Service& service : cluster.services) {
+    if (service.placeholder) return {};
+    if (service.count() == 0) continue;
+    answers = answers || std::ranges::any_of(service.ports, is_forwarded);
+    const auto other = std::ranges::find_if(
+        service.ports, [](const model::PortMapping& port) { return port.published.is_given() && !is_forwarded(port); });
+    if (other != service.ports.end()) hazards.push_back(hazard_of_other_port(service, *other));
+  }
+  return answers ? hazards : std::vector{hazard_of_no_port()};
 }
 
 }  // namespace

@@ -2,9 +2,11 @@
 // same for one service host of an edge, with the services that run there. Neither has a `deploy` section, which is for
 // Swarm.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -53,8 +55,25 @@ yaml::YamlValue file_map(const std::vector<std::string>& names, std::string_view
   return map;
 }
 
+/// services.sh stops if the values of its shell and of the env files give another line than the plan has.
+std::string line_of_ports(const model::Cluster& cluster) {
+  std::set<std::pair<std::string, int>> ports;
+  for (const model::Service& service : cluster.services)
+    for (const model::PortMapping& port : service.ports)
+      if (port.published) ports.emplace(*port.protocol, *port.published);
+  std::vector<std::string> ranges;
+  for (const auto& [protocol, first] : ports) {
+    if (ports.contains({protocol, first - 1})) continue;
+    int last = first;
+    while (ports.contains({protocol, last + 1})) ++last;
+    ranges.push_back(fmt::format("{}{}/{}", first, last > first ? fmt::format("-{}", last) : "", protocol));
+  }
+  return fmt::format("Public ports: {}", ranges.empty() ? "none" : fmt::to_string(fmt::join(ranges, ", ")));
+}
+
 std::vector<std::string> head(const rules::Facts& facts) {
   std::vector<std::string> lines = report::head_lines(facts);
+  lines.push_back(line_of_ports(facts.cluster));
   if (!facts.cluster.compose.empty()) {
     lines.push_back(fmt::format("Taken from {}. Every service host runs all of it by itself: docker compose up -d.",
                                 facts.cluster.compose.front().name));
@@ -161,7 +180,7 @@ stackfile::Stack at_edges(const stackfile::Stack& stack) {
 
 Yaml written_file(const report::Report& report, HostFile file) {
   WrittenStack written = written_for_hosts(report.facts.cluster, std::move(file.tree));
-  if (written.has_stand_ins || !written.required.empty())
+  if (written.has_variables)  // services.sh looks for this line.
     file.head.emplace_back(
         "services.sh takes the values of the variables to the hosts. Each host's .env may add others.");
   return comment_block(file.head) + yaml_document(written.tree);

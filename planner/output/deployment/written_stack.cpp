@@ -39,13 +39,14 @@ class StackWriter {
       yaml::add(tree, "x-required", std::move(others),
                 {"Docker would not insist on these variables where they are used."});
     const bool has_stand_ins = std::erase_if(required, is_stand_in) > 0;
-    return {std::move(tree), std::move(required), has_stand_ins};
+    return {std::move(tree), std::move(required), has_stand_ins, has_variables_};
   }
 
  private:
   void rewrite(const StackSetting& setting, const model::StackInput& input) {
     std::string& text = setting.value->text;
     const bool is_bare = setting.is_in_environment() && docker::is_variable_name(text);
+    has_variables_ = has_variables_ || is_bare;
     if (is_bare && may_be_in_env_file(input, text)) text = fmt::format("{0}=${{{0}}}", text);
     if (!for_compose_ && needs_whole_stand_in(setting, input)) {
       const std::string start = setting.is_in_environment() ? name_of_entry(text) + "=" : "";
@@ -54,6 +55,7 @@ class StackWriter {
     if (text.find('$') == std::string::npos) return;
     docker::Template parts = parts_in(text);
     if (!docker::holds_variable(parts)) return;
+    has_variables_ = true;
     const docker::TemplatePart* last = nullptr;
     for (const docker::TemplatePart& part : parts)
       if (!part.name.empty()) last = &part;
@@ -107,6 +109,7 @@ class StackWriter {
 
   const model::Cluster& cluster_;
   bool for_compose_;
+  bool has_variables_ = false;
   model::Variables required_;   // Each name has the operation ? or :?.
   model::VariableNames asked_;  // The reader insists on these names, each with its operation.
   std::map<std::string, std::string> stand_ins_;

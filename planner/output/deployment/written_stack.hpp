@@ -16,6 +16,7 @@ struct WrittenStack {
   model::VariableNames required = {};
   /// It also asks for a variable whose value only swarmplan can compute.
   bool has_stand_ins = false;
+  bool has_variables = false;  // These include the names without a value under `environment`.
 };
 
 /// The facts are those of one stack.

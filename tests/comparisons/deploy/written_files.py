@@ -196,6 +196,28 @@ class ServicesScript(WithValues):
         self.assertNotEqual(self.sent_web()["labels"], web["labels"])
 
     @without_client
+    def test_a_name_without_a_value_gets_that_of_the_shell(self):
+        write("prod.env", "")
+        write("compose.yml", "services: {web: {image: 'web:1', environment: [DB_PASSWORD]}}")
+        swarmplan("plan")
+        self.assertEqual(self.sent_web(DB_PASSWORD="x")["environment"], ["DB_PASSWORD=x"])
+
+    @without_client
+    def test_no_host_gets_other_ports_than_the_load_balancers_and_firewalls(self):
+        write("prod.env", "PORT=81\nBIND=127.0.0.1\n")
+        write("compose.yml", "services: {web: {image: 'web:1', ports: ['${PORT}:80', '${BIND}:90-92:90-92']}}")
+        swarmplan("plan")
+        for shell, ports in ({"PORT": "82"}, "82/tcp"), ({"BIND": "0.0.0.0"}, "81/tcp, 90-92/tcp"):
+            done = run(["plan/services.sh"], {**self.shell, **shell})
+            self.assertEqual(done.returncode, 1, done.stderr)
+            self.assertRegex(done.stderr, f"would publish {ports}, but .* for 81/tcp:")
+            self.assertFalse(os.path.exists("sent.tar"))
+        write("prod.env", "PORT=82\nBIND=127.0.0.1\n")
+        self.assertEqual(run(["plan/services.sh"], self.shell).returncode, 1)
+        swarmplan("plan")
+        self.assertIn("82:80", self.sent_web()["ports"])
+
+    @without_client
     def test_no_host_gets_a_default_for_an_absent_file_or_lacks_a_new_mount(self):
         for step, words in ((lambda: edit("compose.yml", "./site.conf", "./web.env"), "run swarmplan plan"),
                             (lambda: os.remove("prod.env"), "prod.env does not exist")):

@@ -9,15 +9,24 @@
 namespace planner::rules::loadbalancer_unanswered {
 namespace {
 
+text::Finding finding_on_hosts(const model::Cluster& cluster, const model::Hazard& hazard) {
+  if (hazard.service.empty())
+    return {.severity = text::Severity::warning,
+            .message = {hazard.why, "plan writes no haproxy.sh, and the load balancers refuse every request"},
+            .where = cluster.services.front().where,
+            .help = hazard.fix};
+  return {.severity = text::Severity::info,
+          .message = {hazard.why, "the load balancers do not forward it"},
+          .where = std::ranges::find(cluster.services, hazard.service, &model::Service::name)->where,
+          .place = hazard.service,
+          .help = hazard.fix};
+}
+
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   for (const model::Hazard& hazard : application::find_balancer_reach(facts.cluster, facts.stack).hazards) {
-    if (hazard.service.empty()) {
-      findings.push_back(
-          {.severity = text::Severity::warning,
-           .message = {hazard.why, "plan writes no haproxy.sh, and the load balancers refuse every request"},
-           .where = facts.cluster.services.front().where,
-           .help = hazard.fix});
+    if (facts.cluster.control == model::Control::decentralized) {
+      findings.push_back(finding_on_hosts(facts.cluster, hazard));
       continue;
     }
     const bool is_condition = hazard.kind == text::Bearing::Kind::condition;

@@ -650,17 +650,22 @@ send_files() {
 # Prints the paths in the folder `files` that a Compose file names.
 copies_in() { grep -o '\./files/[^":]*' "$1" | sort -u || true; }
 
+ports_in() { sed -n 's/^# Public ports: //p' "$1"; }
+
 # stage_compose_file FILE: puts the file with its values beside the other copies, unless it is there.
 stage_compose_file() {
   [[ ! -e $staged/$1 ]] || return 0
   [[ -e $1 ]] || die "there is no $1 in $PWD"
-  if ! grep -Eq '(^|[^$])(\$\$)*\$\{' "$1"; then
+  if ! grep -q '^# services.sh takes the values' "$1"; then
     cp -p -- "$1" "$staged/$1"
     return
   fi
   command -v swarmplan >/dev/null || { complain "$1 has variables, and swarmplan, which fills them in, is not in PATH" && exit 3; }
   (umask 077 && swarmplan stack "${spec_arguments[@]}" --values --file "$1" >"$staged/$1") || exit
   [[ $(copies_in "$1") == "$(copies_in "$staged/$1")" ]] || die "the services now read other files than $1 says: run swarmplan plan"
+  [[ $(ports_in "$1") == "$(ports_in "$staged/$1")" ]] ||
+    die "the services would publish $(ports_in "$staged/$1"), but the plan's load balancers and firewalls are for" \
+      "$(ports_in "$1"): unset the variables of ports in this shell, or set them in an env file of the spec and run swarmplan plan"
 }
 
 # Puts the files of the spec's folder together as the hosts get them. Stops before any host is changed if one is missing.

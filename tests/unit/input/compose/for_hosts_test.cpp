@@ -118,6 +118,9 @@ TEST_CASE("load balancers that have no port to forward to are not said to serve 
       CHECK_MESSAGE(!has(output(open, command), "loadbalancer-unanswered"), open);
     CHECK(!has(output("network_mode: host", command, "[network]\nown_balancer = true\n"), "loadbalancer-unanswered"));
   }
+  CHECK(has(output("ports: ['80:80', '53:53/udp']", "lint"), "web publishes port 53/udp, but HAProxy"));
+  CHECK(has(output("ports: ['80:80', '${PORT}:81']", "lint"), "set the variable in an env file of the spec"));
+  CHECK(has(output("ports: ['80:80', '53:53/udp']", "report"), "the ports of web that they do not forward"));
   CHECK(has(output("", "report"), "no client needs the load balancers"));
   CHECK(has(Hosts("services:\n  web: {image: w}\n").file("NEXT.md"), "because no service publishes a TCP port"));
 }
