@@ -28,7 +28,7 @@ REFUSED = "swarmplan deploy --check", "DOCKER_HOST="
 def read_sections():
     page = (DOCS / "from-compose.md").read_text(encoding="utf-8")
     for old, new in [("registry.example", lab.REGISTRY), ("postgres:17", POSTGRES), ("10.0.1.", "192.168.77."),
-                     *HOSTS.items()]:
+                     ("LOSING shop-1", 'LOSING "m"'), *HOSTS.items()]:  # A verdict quotes a name of one letter.
         page = page.replace(old, new)
     return dict(section.lstrip("# ").split("\n", 1) for section in page.split("\n## "))
 
@@ -61,10 +61,8 @@ def follow(section):
 
 
 def install_compose(images):
-    """Compose is a plugin beside the engine's client. The lab has no Buildx, so it uses the classic builder."""
-    plugins = lab.HOME / ".docker/cli-plugins"
-    plugins.parent.mkdir()
-    plugins.symlink_to(pathlib.Path(shutil.which("docker")).parents[1] / "libexec/docker/cli-plugins")
+    """The lab has no Buildx, so Compose uses the classic builder."""
+    lab.install_compose()
     os.environ["DOCKER_BUILDKIT"] = "0"
     lab.docker("load", "--input", images)
     for image in POSTGRES, CLIENT:
