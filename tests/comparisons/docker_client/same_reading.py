@@ -116,6 +116,7 @@ def main():
     base_text = mutants.BASE.replace("/dev/null", "./conf.txt").replace(
         '"data:/data"', "{type: volume, source: data, target: /data, read_only: true, volume: {nocopy: true}}").replace(
         "{driver: overlay,", "{external: false, internal: true, driver: overlay,")
+    base_text = base_text.replace("postgres:16", "box:1")  # A database without a volume is an error in every file.
     try:
         client = subprocess.run(["docker", "stack", "config", "-c", "-"], input="services: {a: {image: a}}", text=True,
                                 capture_output=True, check=False).returncode == 0
