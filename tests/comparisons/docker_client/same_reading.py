@@ -104,7 +104,9 @@ def judge(binary, folder, number, text, client, stack_of):
     if made and "$" not in text and (other := stack_of.setdefault(given, made)) != made:
         return f"another spelling, another stack: {sorted(set(other) ^ set(made))}\n  {text}", True
     if made == ():
-        return f"the client refuses the stack: {run('docker', 'stack', 'config', '-c', str(home / 'stack.yml')).stderr[:400]}\n  {text}", True
+        why = run("docker", "stack", "config", "-c", str(home / "stack.yml")).stderr
+        is_required = "$UNSET_HERE" in text and "required variable UNSET_HERE" in why  # It has no default.
+        return (None if is_required else f"the client refuses the stack: {why[:400]}\n  {text}"), True
     return None, True
 
 
