@@ -130,6 +130,16 @@ def as_client_reads(files):
     return yaml.safe_load(done.stdout) if done.returncode == 0 else None
 
 
+def check_plan(said):
+    """Only a pin that --fix still asks for may stop the plan."""
+    done = swarmplan("plan", "cluster.toml", "--env-file", "vars.env", codes=(0, 1))
+    errors = re.findall(r"error: (.*)", done.stderr.decode()) if done.returncode else []
+    assert errors or not done.returncode, done.stderr
+    for error in errors:
+        unpinned = re.fullmatch(r"services\.(\w+) .*\[volume-left-behind\]", error)
+        assert unpinned and f"pin:{unpinned[1]}" in said, (error, said)
+
+
 def one_run(seed):
     choose = random.Random(seed)
     form, shared = choose.choice(list(FORMS)), choose.random() < .7
@@ -166,7 +176,7 @@ def one_run(seed):
         assert (result := as_client_reads(deployed)), "Docker refuses the result"
         check_differences(accepted, result, one_line(output))
     if form == "compose":
-        swarmplan("plan", "cluster.toml", "--env-file", "vars.env")
+        check_plan(one_line(output))
     return {"changed": files_in() != files, "green by --fix": is_green(after) and not is_green(before),
             "with a recipe": pathlib.Path("recipes").exists(), "asked Docker": bool(accepted)}
 
