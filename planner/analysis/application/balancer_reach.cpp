@@ -1,10 +1,14 @@
 #include "planner/analysis/application/balancer_reach.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>
 #include <set>
+#include <utility>
+
+#include "planner/base/docker/variables.hpp"
 
 namespace planner::application {
 namespace {
@@ -149,31 +153,39 @@ std::vector<model::Hazard> hazards_of(const model::Cluster& cluster, const std::
 constexpr const char* kOwnBalancer =
     "if you configure the load balancers yourself, set `own_balancer = true` under [network]";
 
-bool is_forwarded(const model::PortMapping& port) {
-  return port.published && port.protocol == "tcp" && !port.has_variable();
+/// Returns the variables of the ports that would be published with a number.
+model::VariableNames variables_of_ports(const model::Service& service) {
+  model::VariableNames names;
+  for (const model::PortMapping& port : service.ports)
+    if (port.published.is_given())
+      for (const std::string& written : {port.published.written, port.target.written, port.protocol.written})
+        for (const docker::VariableUse& use : docker::variables_of(written).found) names.emplace(use.name);
+  return names;
 }
 
-model::Hazard hazard_of_no_port() {
+std::string fix_for_variables(const model::VariableNames& names) {
+  return fmt::format("set {} in an env file of the spec", fmt::join(names, ", "));
+}
+
+model::Hazard hazard_of_no_port(const model::VariableNames& variables) {
   return {.rule = kUnansweredRule,
           .service = "",
           .harm = model::Harm::reach,
           .condition = {kUnansweredRule, "no client needs the load balancers, which have no TCP port to forward to"},
-          .why = "no service publishes a TCP port with a fixed number on all addresses of its host",
-          .fix = fmt::format("publish a port as in \"80:8080\"; or, {}", kOwnBalancer)};
+          .why = "no container publishes a TCP port with a fixed number on all addresses of its host",
+          .fix = variables.empty() ? fmt::format("run a service with a port such as \"80:8080\"; or, {}", kOwnBalancer)
+                                   : fix_for_variables(variables)};
 }
 
-model::Hazard hazard_of_other_port(const model::Service& service, const model::PortMapping& port) {
-  const bool has_variable = port.has_variable();
+model::Hazard hazard_of_other_ports(const model::Service& service, std::string why, std::string fix) {
   return {.rule = kUnansweredRule,
           .service = service.name,
           .harm = model::Harm::reach,
           .condition = {kUnansweredRule,
                         "no client needs the load balancers for the ports of {} that they do not forward",
                         {service.name}},
-          .why = has_variable ? fmt::format("a port of {} is a variable without a value", service.name)
-                              : fmt::format("{} publishes port {}/{}, but HAProxy knows only TCP", service.name,
-                                            *port.published, *port.protocol),
-          .fix = has_variable ? "set the variable in an env file of the spec" : kOwnBalancer};
+          .why = std::move(why),
+          .fix = std::move(fix)};
 }
 
 /// Without a Swarm, HAProxy forwards the TCP ports that the service hosts publish with a number and on all addresses.
@@ -182,17 +194,27 @@ std::vector<model::Hazard> hazards_on_hosts(const model::Cluster& cluster) {
   if (cluster.network.own_balancer || cluster.services.empty() || cluster.services_unread ||
       std::ranges::none_of(cluster.topology.pools, runs_haproxy))
     return {};
+  const auto is_other_protocol = [](const model::PortMapping& port) { return port.is_fixed() && !port.is_fixed_tcp(); };
   std::vector<model::Hazard> hazards;
+  model::VariableNames all_variables;
   bool answers = false;
   for (const model::Service& service : cluster.services) {
     if (service.placeholder) return {};
     if (service.count() == 0) continue;
-    answers = answers || std::ranges::any_of(service.ports, is_forwarded);
-    const auto other = std::ranges::find_if(
-        service.ports, [](const model::PortMapping& port) { return port.published.is_given() && !is_forwarded(port); });
-    if (other != service.ports.end()) hazards.push_back(hazard_of_other_port(service, *other));
+    answers = answers || std::ranges::any_of(service.ports, &model::PortMapping::is_fixed_tcp);
+    if (const model::VariableNames variables = variables_of_ports(service); !variables.empty()) {
+      all_variables.insert(variables.begin(), variables.end());
+      hazards.push_back(hazard_of_other_ports(
+          service, fmt::format("a port of {} depends on {}", service.name, fmt::join(variables, ", ")),
+          fix_for_variables(variables)));
+    }
+    if (const auto port = std::ranges::find_if(service.ports, is_other_protocol); port != service.ports.end())
+      hazards.push_back(hazard_of_other_ports(service,
+                                              fmt::format("{} publishes port {}/{}, but HAProxy knows only TCP",
+                                                          service.name, *port->published, *port->protocol),
+                                              kOwnBalancer));
   }
-  return answers ? hazards : std::vector{hazard_of_no_port()};
+  return answers ? hazards : std::vector{hazard_of_no_port(all_variables)};
 }
 
 }  // namespace

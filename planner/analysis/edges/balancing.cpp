@@ -51,7 +51,7 @@ BalancedPorts balanced_ports(const model::Cluster& cluster) {
   BalancedPorts ports;
   for (const model::Service& service : cluster.services)
     for (const model::PortMapping& port : service.ports) {
-      if (!port.published || port.has_variable() || !reaches_balancers(cluster, service, port)) continue;
+      if (!port.is_fixed() || !reaches_balancers(cluster, service, port)) continue;
       if (service.edge && port.protocol == "tcp") ports.at_edges.push_back(*port.published);
       if (port.protocol == "tcp")
         ports.tcp.push_back(*port.published);

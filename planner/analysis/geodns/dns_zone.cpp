@@ -124,7 +124,7 @@ PortCheck port_check(const model::Cluster& cluster) {
   std::vector<int> published;
   for (const model::Service& service : cluster.services)
     for (const model::PortMapping& port : service.ports)
-      if (port.published && !port.has_variable() && port.protocol == "tcp") published.push_back(*port.published);
+      if (port.is_fixed_tcp()) published.push_back(*port.published);
   int port = 443;
   if (check.port) {
     port = *check.port;

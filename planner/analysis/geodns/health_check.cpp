@@ -30,9 +30,7 @@ std::optional<int> port_of_homes(const model::Cluster& cluster) {
     return checked;
   for (const model::Service& service : cluster.services)
     for (const model::PortMapping& port : service.ports)
-      if (port.published && !port.has_variable() && port.protocol == "tcp" &&
-          !is_published_at_edges(cluster, *port.published))
-        return *port.published;
+      if (port.is_fixed_tcp() && !is_published_at_edges(cluster, *port.published)) return *port.published;
   return std::nullopt;
 }
 

@@ -37,6 +37,9 @@ struct PortMapping {
   /// True if it depends on the default of a variable which ports of the nodes are taken.
   bool is_assumed() const { return published.is_assumed() || protocol.is_assumed() || mode.is_assumed(); }
   bool has_variable() const;
+  /// Firewalls are planned only for such ports, and load balancers and DNS checks only for those of TCP.
+  bool is_fixed() const { return published && !has_variable(); }
+  bool is_fixed_tcp() const { return is_fixed() && protocol == "tcp"; }
 };
 
 struct Mount {

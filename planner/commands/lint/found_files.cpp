@@ -213,7 +213,8 @@ Recognized recognize_text(std::string_view name, std::string_view text) {
     return live::is_part_without_nodes(text) ? Recognized{FoundKind::other, "has no nodes of a Swarm"}
                                              : Recognized{FoundKind::dump};
   const auto has_typo = [](std::string_view line) { return resembles_services(line.substr(0, line.find(':'))); };
-  if (!may_hold_services(text) && !(has_name_for_docker(name) && any_line(text, has_typo)))
+  const bool names_image = text.find("image:") != std::string_view::npos;
+  if (!may_hold_services(text) && !(has_name_for_docker(name) && names_image && any_line(text, has_typo)))
     return {FoundKind::other, "has no services"};
   if (has_template_syntax(text)) return {FoundKind::other, "is a template of another program"};
   return {FoundKind::stack};

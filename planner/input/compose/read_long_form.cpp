@@ -75,7 +75,7 @@ std::optional<yaml::YamlValue> read_file(Conversion& conversion, const model::Co
         {.rule = "invalid-compose",
          .message = fmt::format("{} is not a compose file: it has no {}", shown, fmt::join(kSections, ", ")),
          .file = shown,
-         .help = "name a file that lists services below services:"});
+         .help = "name a file that has the key services, or correct the spelling of that key"});
     return std::nullopt;
   }
   for (text::Finding& finding : yaml.findings) conversion.errors.push_back(std::move(finding));

@@ -56,11 +56,11 @@ yaml::YamlValue file_map(const std::vector<std::string>& names, std::string_view
 }
 
 /// services.sh stops if the values of its shell and of the env files give another line than the plan has.
-std::string line_of_ports(const model::Cluster& cluster) {
+std::string line_of_ports(const std::vector<model::Service>& services) {
   std::set<std::pair<std::string, int>> ports;
-  for (const model::Service& service : cluster.services)
+  for (const model::Service& service : services)
     for (const model::PortMapping& port : service.ports)
-      if (port.published) ports.emplace(*port.protocol, *port.published);
+      if (port.is_fixed()) ports.emplace(*port.protocol, *port.published);
   std::vector<std::string> ranges;
   for (const auto& [protocol, first] : ports) {
     if (ports.contains({protocol, first - 1})) continue;
@@ -73,7 +73,7 @@ std::string line_of_ports(const model::Cluster& cluster) {
 
 std::vector<std::string> head(const rules::Facts& facts) {
   std::vector<std::string> lines = report::head_lines(facts);
-  lines.push_back(line_of_ports(facts.cluster));
+  lines.push_back(line_of_ports(facts.cluster.services));
   if (!facts.cluster.compose.empty()) {
     lines.push_back(fmt::format("Taken from {}. Every service host runs all of it by itself: docker compose up -d.",
                                 facts.cluster.compose.front().name));
@@ -237,6 +237,7 @@ stackfile::Stack all_stacks_with_variables(const report::Report& report) {
 HostFile open_edge_file(const report::Report& report) {
   const stackfile::Stack stack = at_edges(all_stacks_with_variables(report));
   std::vector<std::string> lines = report::head_lines(report.facts);
+  lines.push_back(line_of_ports(at_edges(report.facts.stack).services));
   lines.emplace_back(
       "For one service host of an edge: docker compose -f edge.yml up -d, which services.sh does on each.");
   if (!stack.secrets.empty() || !stack.configs.empty())

@@ -81,8 +81,10 @@ Markdown host_variables_note(const rules::Facts& facts) {
     text += Markdown("\n   First copy {} next to `compose.yml`, which takes {} from it.\n",
                      markdown_code(cluster.dot_env.file), names_as_code(cluster.dot_env.names));
   if (!unset.empty())
-    text += Markdown("\n   The file `.env` next to `compose.yml` must set {}. Every host gets the same file.\n",
-                     names_as_code(unset));
+    text += Markdown(
+        "\n   Set {} in an env file of the spec, and plan again. A variable that no port uses may instead be in `.env` "
+        "next to `compose.yml`, which every host gets.\n",
+        names_as_code(unset));
   std::set<std::string> profiles;
   for (const yaml::YamlField& service : tree.get("services")->entries)
     if (const yaml::YamlValue* own = service.value.get("profiles")) profiles.insert(own->items.front().text);

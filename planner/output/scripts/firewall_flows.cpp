@@ -84,7 +84,7 @@ void add_services(std::vector<Flow>& flows, const model::Cluster& cluster, const
   Published clients, forwarded, on_tasks;
   for (const model::Service& each : stack.services)
     for (const model::PortMapping& port : each.ports) {
-      if (!port.published || port.has_variable()) continue;
+      if (!port.is_fixed()) continue;
       if (swarm && port.mode == "host") {
         const model::Service& declared = stackfile::declared_service(cluster, each);
         on_tasks[{*port.protocol, roles_of_tasks(cluster.topology, declared, nodes)}].push_back(*port.published);

@@ -218,6 +218,43 @@ class ServicesScript(WithValues):
         self.assertIn("82:80", self.sent_web()["ports"])
 
     @without_client
+    def test_the_env_file_of_the_hosts_cannot_change_a_port(self):
+        write("prod.env", "")
+        write("compose.yml", "services: {web: {image: 'web:1', ports: ['${PORT:-80}:80', '${BIND:-127.0.0.1}:90:90']}}")
+        swarmplan("plan")
+        for line, ports in ("PORT=82", "82/tcp"), ("BIND=0.0.0.0", "80/tcp, 90/tcp"):
+            write("plan/.env", line + "\n")
+            done = run(["plan/services.sh"], self.shell)
+            self.assertEqual(done.returncode, 1, done.stderr)
+            self.assertRegex(done.stderr, f"would publish {ports}, but .* for 80/tcp: .* from .*plan/.env")
+            self.assertFalse(os.path.exists("sent.tar"))
+        write("plan/.env", "PORT=80\nOTHER=1\n")
+        self.assertIn("${PORT:-80}:80", self.sent_web()["ports"])
+
+    @without_client
+    def test_no_host_of_an_edge_gets_other_ports_than_its_load_balancer(self):
+        edge = '[ams]\nkind = "edge"\nhome = ["fra"]\n[ams.a]\nservices = 1\nloadbalancer = 1\n'
+        home = HOSTS + "loadbalancer = 1\n"
+        edit("cluster.toml", HOSTS, home + edge + "[services.web]\nedge = true\n")
+        write("prod.env", "")
+        write("compose.yml", "services: {web: {image: 'web:1', ports: ['${PORT:-80}:80']}}")
+        for role in "service", "manager":
+            edit("cluster.toml", 'role = "service"', f'role = "{role}"')
+            swarmplan("plan")
+            command = ["plan/services.sh", "ams-a-service-1"]
+            done = run(command, self.shell)
+            self.assertEqual(done.returncode, 0, done.stderr)
+            self.assertIn("would publish 81/tcp", run(command, {**self.shell, "PORT": "81"}).stderr)
+
+    @without_client
+    def test_the_locale_of_the_script_reaches_no_container(self):
+        write("prod.env", "LC_ALL=de_DE.UTF-8\n")
+        write("compose.yml", "services: {web: {image: 'web:1', environment: [LC_ALL]}}")
+        swarmplan("plan")
+        self.assertEqual(self.sent_web()["environment"], ["LC_ALL=de_DE.UTF-8"])
+        self.assertEqual(self.sent_web(LC_ALL="POSIX")["environment"], ["LC_ALL=POSIX"])
+
+    @without_client
     def test_no_host_gets_a_default_for_an_absent_file_or_lacks_a_new_mount(self):
         for step, words in ((lambda: edit("compose.yml", "./site.conf", "./web.env"), "run swarmplan plan"),
                             (lambda: os.remove("prod.env"), "prod.env does not exist")):

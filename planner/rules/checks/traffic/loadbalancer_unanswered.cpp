@@ -12,7 +12,7 @@ namespace {
 text::Finding finding_on_hosts(const model::Cluster& cluster, const model::Hazard& hazard) {
   if (hazard.service.empty())
     return {.severity = text::Severity::warning,
-            .message = {hazard.why, "plan writes no haproxy.sh, and the load balancers refuse every request"},
+            .message = {hazard.why, "the load balancers can serve no request"},
             .where = cluster.services.front().where,
             .help = hazard.fix};
   return {.severity = text::Severity::info,

@@ -212,6 +212,7 @@ TEST_CASE("a misspelled key services does not hide a stack file in a folder") {
   CHECK(outcome("values.yaml", "service:\n  main: {image: w}\n").code == 0);
   CHECK(outcome("swarm-hosts.yml", "devices:\n  manager: {image: debian}\n").code == 0);
   CHECK(outcome("swarm-node.yaml", "image: debian\n${keys}\nusers: []\n").code == 0);
+  CHECK(outcome("stack-values.yaml", "service:\n  port: 80\n${keys}\nusers: []\n").code == 0);
   CHECK(outcome("stack.yaml", "resolver: lts-22.0\ndocker:\n  image: haskell:9\n").code == 0);
 }
 
