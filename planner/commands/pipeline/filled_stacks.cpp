@@ -7,6 +7,7 @@
 
 #include "planner/base/docker/escapes.hpp"
 #include "planner/base/docker/substitute.hpp"
+#include "planner/base/docker/template.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/word_list.hpp"
@@ -208,8 +209,13 @@ FilledStack filled_host_file(const report::Report& report, bool of_edges) {
   if (!stack.errors.empty()) return stack;
   deployment::HostFile file = of_edges ? deployment::open_edge_file(report) : deployment::open_compose_file(report);
   UnsetVariables unset(report.facts, cluster.where);
-  for (const deployment::StackSetting& setting : deployment::settings_of(file.tree))
+  model::VariableNames in_ports;
+  for (const deployment::StackSetting& setting : deployment::settings_of(file.tree)) {
     fill_for_hosts(setting, deployment::input_of(cluster, setting.service), unset);
+    if (setting.path == "ports") in_ports.merge(docker::names_in(deployment::parts_in(setting.value->text)));
+  }
+  // services.sh stops if the .env of the hosts sets one of these, because the plan would not know the port.
+  for (const std::string& name : in_ports) file.head.push_back("Unset variable of a port: " + name);
   if (!of_edges) note_fixed_defaults(report.facts, deployment::input_of(cluster), unset);
   unset.finish(stack);
   stack.text = (comment_block(file.head) + yaml_document(file.tree)).text();

@@ -109,21 +109,23 @@ send_files() {
 # Prints the paths in the folder `files` that a Compose file names.
 copies_in() { grep -o '\./files/[^":]*' "$1" | sort -u || true; }
 
-ports_in() { sed -n 's/^# Public ports: //p' "$@"; }
+ports_in() { sed -n 's/^# Public ports: //p' "$1"; }
 
-# with_values FILE [OPTION...]
-with_values() { env "${callers_locale[@]}" swarmplan stack "${spec_arguments[@]}" --values --file "$@"; }
-
-# check_ports FILE PORTS SOURCE: stops unless FILE was planned for PORTS, which the variables of SOURCE give.
+# check_ports FILE: stops if a host could publish other ports than FILE was planned for.
 check_ports() {
-  [[ $(ports_in "$1") == "$2" ]] ||
-    die "the services would publish $2, but the plan's load balancers and firewalls are for $(ports_in "$1"):" \
-      "remove the variables of ports from $3, set them in an env file of the spec, and run swarmplan plan"
+  local name
+  [[ $(ports_in "$1") == "$(ports_in "$staged/$1")" ]] ||
+    die "the services would publish $(ports_in "$staged/$1"), but the plan's load balancers and firewalls are for" \
+      "$(ports_in "$1"): unset the variables of ports in this shell, or set them in an env file of the spec and run swarmplan plan"
+  while read -r name; do
+    ! grep -Eqs "^([^#=]*[^#=[:alnum:]_])?${name}[[:space:]]*[=:]" .env ||
+      die "$PWD/.env sets $name, the variable of a port, but the plan's load balancers and firewalls do not know that value:" \
+        'move it to an env file of the spec, and run swarmplan plan'
+  done < <(sed -n 's/^# Unset variable of a port: //p' "$staged/$1")
 }
 
 # stage_compose_file FILE: puts the file with its values beside the other copies, unless it is there.
 stage_compose_file() {
-  local ports
   [[ ! -e $staged/$1 ]] || return 0
   [[ -e $1 ]] || die "there is no $1 in $PWD"
   if ! grep -q '^# services.sh takes the values' "$1"; then
@@ -131,12 +133,9 @@ stage_compose_file() {
     return
   fi
   command -v swarmplan >/dev/null || { complain "$1 has variables, and swarmplan, which fills them in, is not in PATH" && exit 3; }
-  (umask 077 && with_values "$1" >"$staged/$1") || exit
+  (umask 077 && env "${callers_locale[@]}" swarmplan stack "${spec_arguments[@]}" --values --file "$1" >"$staged/$1") || exit
   [[ $(copies_in "$1") == "$(copies_in "$staged/$1")" ]] || die "the services now read other files than $1 says: run swarmplan plan"
-  check_ports "$1" "$(ports_in "$staged/$1")" 'this shell'
-  [[ -e .env ]] || return 0
-  ports=$(with_values "$1" --env-file .env | ports_in) || exit
-  check_ports "$1" "$ports" "$PWD/.env"
+  check_ports "$1"
 }
 
 # Puts the files of the spec's folder together as the hosts get them. Stops before any host is changed if one is missing.

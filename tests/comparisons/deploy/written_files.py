@@ -222,14 +222,17 @@ class ServicesScript(WithValues):
         write("prod.env", "")
         write("compose.yml", "services: {web: {image: 'web:1', ports: ['${PORT:-80}:80', '${BIND:-127.0.0.1}:90:90']}}")
         swarmplan("plan")
-        for line, ports in ("PORT=82", "82/tcp"), ("BIND=0.0.0.0", "80/tcp, 90/tcp"):
+        for line, name in ("PORT=82", "PORT"), ("\ufeffPORT: 82", "PORT"), ("export BIND = 0.0.0.0", "BIND"):
             write("plan/.env", line + "\n")
             done = run(["plan/services.sh"], self.shell)
             self.assertEqual(done.returncode, 1, done.stderr)
-            self.assertRegex(done.stderr, f"would publish {ports}, but .* for 80/tcp: .* from .*plan/.env")
+            self.assertIn(f"plan/.env sets {name}, the variable of a port", done.stderr)
             self.assertFalse(os.path.exists("sent.tar"))
-        write("plan/.env", "PORT=80\nOTHER=1\n")
+        write("plan/.env", "# PORT=82\nDB_PORT=1\nPORTS=2\nURL=x PORT=${UNSET}\n")
         self.assertIn("${PORT:-80}:80", self.sent_web()["ports"])
+        write("plan/.env", "PORT=82\n")
+        write("prod.env", "PORT=80\n")
+        self.assertIn("80:80", self.sent_web()["ports"])
 
     @without_client
     def test_no_host_of_an_edge_gets_other_ports_than_its_load_balancer(self):
