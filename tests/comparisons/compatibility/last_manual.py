@@ -46,10 +46,12 @@ CHANGELOG = (DOCS.parent / "CHANGELOG.md").read_text(encoding="utf-8")
 
 
 def commands_without_output(page):
-    """Returns the calls of the program in the blocks that manual_tasks.py does not run."""
+    """Returns the calls of the program in the blocks that manual_tasks.py does not run.
+
+    A pipe into sh is left out, because its exit code would be that of Docker's client, which may not be installed."""
     texts = [text for language, text in blocks_of(page) if language in ("sh", "console", "yaml")]
     call = r"^(?:\$ | *- )?((?:\w+=\S+ )?(?:swarmplan |plan/deploy.sh|plan/labels.sh).*)"
-    return re.findall(call, "".join(texts), re.M)
+    return [command.removesuffix(" | sh") for command in re.findall(call, "".join(texts), re.M)]
 
 
 class LastManual(unittest.TestCase):
