@@ -153,13 +153,11 @@ std::vector<model::Hazard> hazards_of(const model::Cluster& cluster, const std::
 constexpr const char* kOwnBalancer =
     "if you configure the load balancers yourself, set `own_balancer = true` under [network]";
 
-/// Returns the variables of the ports that would be published with a number.
 model::VariableNames variables_of_ports(const model::Service& service) {
   model::VariableNames names;
   for (const model::PortMapping& port : service.ports)
-    if (port.published.is_given())
-      for (const std::string& written : {port.published.written, port.target.written, port.protocol.written})
-        for (const docker::VariableUse& use : docker::variables_of(written).found) names.emplace(use.name);
+    for (const std::string& written : {port.published.written, port.target.written, port.protocol.written})
+      for (const docker::VariableUse& use : docker::variables_of(written).found) names.emplace(use.name);
   return names;
 }
 

@@ -107,7 +107,7 @@ In a decentralized plan every service host runs Docker Compose, so nothing above
   `include`, `label_file`, and external secrets and configs are errors.
 - Variables come from the spec's env files and the shell. Compose takes the others from `plan/.env`, which every host gets. Set the
   variable of a port only in an env file of the spec, because load balancers and firewalls are otherwise planned for its default. They do
-  not open a port that is bound to one address. `services.sh` stops if `plan/.env` sets such a variable, or if the ports differ from the plan.
+  not open a port that is bound to one address. `services.sh` stops if the `.env` on a host sets such a variable, or if the ports differ from the plan.
 - `services.sh` copies configs, secrets and read-only mounts with a relative path to the hosts. After you change such a file, plan
   again: its containers are then replaced. Writable mounts are never copied; rule `path-not-copied` names them.
 - A service with a profile stays in the file, and does not start unless the spec names it. `services.sh --profile NAME HOST` starts

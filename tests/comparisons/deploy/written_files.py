@@ -222,17 +222,26 @@ class ServicesScript(WithValues):
         write("prod.env", "")
         write("compose.yml", "services: {web: {image: 'web:1', ports: ['${PORT:-80}:80', '${BIND:-127.0.0.1}:90:90']}}")
         swarmplan("plan")
-        for line, name in ("PORT=82", "PORT"), ("\ufeffPORT: 82", "PORT"), ("export BIND = 0.0.0.0", "BIND"):
-            write("plan/.env", line + "\n")
+        program("on", f'shift; HOME={os.getcwd()}/host PATH={os.getcwd()}/host:$PATH exec "$@"')
+        program("host/docker", f'echo "$*" >>{os.getcwd()}/calls')
+
+        def assert_stops(name):
             done = run(["plan/services.sh"], self.shell)
             self.assertEqual(done.returncode, 1, done.stderr)
-            self.assertIn(f"plan/.env sets {name}, the variable of a port", done.stderr)
-            self.assertFalse(os.path.exists("sent.tar"))
-        write("plan/.env", "# PORT=82\nDB_PORT=1\nPORTS=2\nURL=x PORT=${UNSET}\n")
-        self.assertIn("${PORT:-80}:80", self.sent_web()["ports"])
-        write("plan/.env", "PORT=82\n")
-        write("prod.env", "PORT=80\n")
-        self.assertIn("80:80", self.sent_web()["ports"])
+            self.assertIn(f"/.env sets {name}, the variable of a port", done.stderr)
+            self.assertFalse(os.path.exists("calls"))
+
+        for line, name in ("export BIND = 0.0.0.0", "BIND"), ("\ufeffPORT: 82", "PORT"), ("PORT=82", "PORT"):
+            write("plan/.env", line + "\n")
+            assert_stops(name)
+        os.remove("plan/.env")
+        assert_stops("PORT")  # The host has kept its copy.
+        for of_hosts, of_spec in ("# PORT=82\nDB_PORT=1\ndb.PORT=1\nPORTS=2\nA=x PORT=3\n", ""), ("PORT=82", "PORT=80"):
+            write("plan/.env", of_hosts)
+            write("prod.env", of_spec)
+            done = run(["plan/services.sh"], self.shell)
+            self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertEqual(read("calls").count("compose up -d"), 2)
 
     @without_client
     def test_no_host_of_an_edge_gets_other_ports_than_its_load_balancer(self):
@@ -250,12 +259,13 @@ class ServicesScript(WithValues):
             self.assertIn("would publish 81/tcp", run(command, {**self.shell, "PORT": "81"}).stderr)
 
     @without_client
-    def test_the_locale_of_the_script_reaches_no_container(self):
+    def test_no_variable_of_the_script_reaches_a_container(self):
         write("prod.env", "LC_ALL=de_DE.UTF-8\n")
-        write("compose.yml", "services: {web: {image: 'web:1', environment: [LC_ALL]}}")
+        write("compose.yml", "services: {web: {image: 'web:1', environment: [LC_ALL, name, folder]}}")
         swarmplan("plan")
-        self.assertEqual(self.sent_web()["environment"], ["LC_ALL=de_DE.UTF-8"])
-        self.assertEqual(self.sent_web(LC_ALL="POSIX")["environment"], ["LC_ALL=POSIX"])
+        self.assertEqual(self.sent_web()["environment"], ["LC_ALL=de_DE.UTF-8", "name", "folder"])
+        web = self.sent_web(LC_ALL="POSIX", name="it's `a`\nb", folder="c", SHELLOPTS="braceexpand")
+        self.assertEqual(web["environment"], ["LC_ALL=POSIX", "name=it's `a`\nb", "folder=c"])
 
     @without_client
     def test_no_host_gets_a_default_for_an_absent_file_or_lacks_a_new_mount(self):

@@ -7,7 +7,7 @@
 # Texts for the shells of the hosts are in single quotes on purpose:
 # shellcheck disable=SC2016,SC2209
 set -euo pipefail
-callers_locale=(-u LC_ALL ${LC_ALL+"LC_ALL=$LC_ALL"}) # for env: a service may read this variable
+callers_variables=$(export -p)
 export LC_ALL=C
 
 ssh_user='' tunnels=yes
@@ -608,6 +608,12 @@ copy_to() { sources+=("$1") copies+=("$2"); }
 # or $2. The folder is private; the files keep their modes, because containers read them as other users.
 IFS= read -r -d '' start <<'END' || true
 umask 077 && mkdir -p "$HOME/$1" && cd "$HOME/$1" && chmod 700 . && tar -xpf - || exit 1
+for name in $(sed -n 's/^# Unset variable of a port: //p' "$2"); do
+  grep -Eqs "^[^#=[:alnum:]_]*(export[[:space:]]+)?$name[[:space:]]*[=:]" .env || continue
+  echo "$PWD/.env sets $name, the variable of a port, but the plan's load balancers and firewalls do not know that value:" \
+    'move it to an env file of the spec, and run swarmplan plan'
+  exit 1
+done
 [ -z "$3" ] || export COMPOSE_PROFILES="$3"
 export COMPOSE_FILE="$2"
 services=$(docker compose config --services) && all=$(COMPOSE_PROFILES='*' docker compose config --services) || exit 1
@@ -653,18 +659,12 @@ copies_in() { grep -o '\./files/[^":]*' "$1" | sort -u || true; }
 
 ports_in() { sed -n 's/^# Public ports: //p' "$1"; }
 
-# check_ports FILE: stops if a host could publish other ports than FILE was planned for.
-check_ports() {
-  local name
-  [[ $(ports_in "$1") == "$(ports_in "$staged/$1")" ]] ||
-    die "the services would publish $(ports_in "$staged/$1"), but the plan's load balancers and firewalls are for" \
-      "$(ports_in "$1"): unset the variables of ports in this shell, or set them in an env file of the spec and run swarmplan plan"
-  while read -r name; do
-    ! grep -Eqs "^([^#=]*[^#=[:alnum:]_])?${name}[[:space:]]*[=:]" .env ||
-      die "$PWD/.env sets $name, the variable of a port, but the plan's load balancers and firewalls do not know that value:" \
-        'move it to an env file of the spec, and run swarmplan plan'
-  done < <(sed -n 's/^# Unset variable of a port: //p' "$staged/$1")
-}
+# as_caller COMMAND...: runs it with the variables of the caller, some of which this script has replaced with its own.
+as_caller() (
+  unset LC_ALL
+  eval "$callers_variables" 2>/dev/null || true # An exported SHELLOPTS is read-only.
+  exec "$@"
+)
 
 # stage_compose_file FILE: puts the file with its values beside the other copies, unless it is there.
 stage_compose_file() {
@@ -675,9 +675,11 @@ stage_compose_file() {
     return
   fi
   command -v swarmplan >/dev/null || { complain "$1 has variables, and swarmplan, which fills them in, is not in PATH" && exit 3; }
-  (umask 077 && env "${callers_locale[@]}" swarmplan stack "${spec_arguments[@]}" --values --file "$1" >"$staged/$1") || exit
+  (umask 077 && as_caller swarmplan stack "${spec_arguments[@]}" --values --file "$1" >"$staged/$1") || exit
   [[ $(copies_in "$1") == "$(copies_in "$staged/$1")" ]] || die "the services now read other files than $1 says: run swarmplan plan"
-  check_ports "$1"
+  [[ $(ports_in "$1") == "$(ports_in "$staged/$1")" ]] ||
+    die "the services would publish $(ports_in "$staged/$1"), but the plan's load balancers and firewalls are for" \
+      "$(ports_in "$1"): unset the variables of ports in this shell, or set them in an env file of the spec and run swarmplan plan"
 }
 
 # Puts the files of the spec's folder together as the hosts get them. Stops before any host is changed if one is missing.

@@ -119,7 +119,7 @@ TEST_CASE("load balancers that have no port to forward to are not said to serve 
     CHECK(!has(output("network_mode: host", command, "[network]\nown_balancer = true\n"), "loadbalancer-unanswered"));
   }
   CHECK(has(output("ports: ['80:80', '53:53/udp']", "lint"), "web publishes port 53/udp, but HAProxy"));
-  for (const char* ports : {"'${PORT}:81'", "'80:80', '${PORT}:81'", "'80:80', '53:53/udp', '81:${PORT}'"})
+  for (const char* ports : {"'${PORT}'", "'${PORT}:81'", "'80:80', '${PORT}:81'", "'80:80', '53:53/udp', '81:${PORT}'"})
     CHECK_MESSAGE(has(output(std::string("ports: [") + ports + "]", "lint"), "set PORT in an env file of the spec"),
                   ports);
   CHECK(has(Hosts("services:\n  web: {image: w, ports: ['443:443', '80:${TARGET}']}\n").file("compose.yml"),
