@@ -627,6 +627,7 @@ sums=$(find secrets configs -type f -exec cksum {} + 2>/dev/null | sort) again='
 docker compose up -d $again $services && echo "$sums" >.sums || exit 1
 
 # Compose succeeds as soon as the containers have started. They must also stay up, or have ended without an error.
+# Docker also calls a container unhealthy while it restarts, so that counts only for one that runs.
 containers=$(docker compose ps -aq $services) || exit 1
 format='{{.Name}} restarts={{.RestartCount}} {{.State.Status}}, exit code {{.State.ExitCode}}'
 format="$format"'{{if .State.Running}}{{with index .State "Health"}}, {{.Status}}{{end}}{{end}}'
@@ -635,7 +636,7 @@ while [ "$containers" ]; do
   now=$(docker inspect --format "$format" $containers) || exit 1
   bad=$(echo "$now" | grep -vE ' (running|exited), exit code 0(, healthy)?$' || echo "$now" | grep -vxF "$before")
   [ "$bad" ] || break
-  case $bad in *' exited, exit code '[!0]* | *', unhealthy'*) rounds=24 ;; *'=0 running, exit code 0, starting'*) rounds=0 ;; esac
+  case $bad in *' exited, exit code '[!0]* | *' running, exit code 0, unhealthy'*) rounds=24 ;; *'=0 running, exit code 0, starting'*) rounds=0 ;; esac
   [ $((rounds += 1)) -le 24 ] || { echo "$bad" | sed 's|^/|swarmplan-down |' && exit 1; }
   before=$now
   sleep 5
