@@ -226,16 +226,17 @@ class ServicesScript(WithValues):
         program("host/docker", f'echo "$*" >>{os.getcwd()}/calls')
 
         def assert_stops(name):
-            done = run(["plan/services.sh"], self.shell)
-            self.assertEqual(done.returncode, 1, done.stderr)
-            self.assertIn(f"/.env sets {name}, the variable of a port", done.stderr)
-            self.assertFalse(os.path.exists("calls"))
+            for options in [], ["--dry-run"]:
+                done = run(["plan/services.sh", *options], self.shell)
+                self.assertEqual(done.returncode, 1, done.stderr)
+                self.assertIn(f"/.env sets {name}, the variable of a port", done.stderr)
+                self.assertFalse(os.path.exists("calls") or os.path.exists("host/shop/compose.yml"))
 
         for line, name in ("export BIND = 0.0.0.0", "BIND"), ("\ufeffPORT: 82", "PORT"), ("PORT=82", "PORT"):
             write("plan/.env", line + "\n")
             assert_stops(name)
-        os.remove("plan/.env")
-        assert_stops("PORT")  # The host has kept its copy.
+        os.renames("plan/.env", "host/shop/.env")
+        assert_stops("PORT")
         for of_hosts, of_spec in ("# PORT=82\nDB_PORT=1\ndb.PORT=1\nPORTS=2\nA=x PORT=3\n", ""), ("PORT=82", "PORT=80"):
             write("plan/.env", of_hosts)
             write("prod.env", of_spec)
@@ -266,6 +267,8 @@ class ServicesScript(WithValues):
         self.assertEqual(self.sent_web()["environment"], ["LC_ALL=de_DE.UTF-8", "name", "folder"])
         web = self.sent_web(LC_ALL="POSIX", name="it's `a`\nb", folder="c", SHELLOPTS="braceexpand")
         self.assertEqual(web["environment"], ["LC_ALL=POSIX", "name=it's `a`\nb", "folder=c"])
+        traced = run(["bash", "-x", "plan/services.sh"], {**self.shell, "API_TOKEN": "fourth-secret"})
+        self.assertEqual((traced.returncode, "fourth-secret" in traced.stderr), (0, False))
 
     @without_client
     def test_no_host_gets_a_default_for_an_absent_file_or_lacks_a_new_mount(self):

@@ -7,7 +7,7 @@
 # Texts for the shells of the hosts are in single quotes on purpose:
 # shellcheck disable=SC2016,SC2209
 set -euo pipefail
-callers_variables=$(export -p)
+{ callers_variables=$(export -p); } 2>/dev/null # bash -x must not show them
 export LC_ALL=C
 
 ssh_user='' tunnels=yes
@@ -608,12 +608,6 @@ copy_to() { sources+=("$1") copies+=("$2"); }
 # or $2. The folder is private; the files keep their modes, because containers read them as other users.
 IFS= read -r -d '' start <<'END' || true
 umask 077 && mkdir -p "$HOME/$1" && cd "$HOME/$1" && chmod 700 . && tar -xpf - || exit 1
-for name in $(sed -n 's/^# Unset variable of a port: //p' "$2"); do
-  grep -Eqs "^[^#=[:alnum:]_]*(export[[:space:]]+)?$name[[:space:]]*[=:]" .env || continue
-  echo "$PWD/.env sets $name, the variable of a port, but the plan's load balancers and firewalls do not know that value:" \
-    'move it to an env file of the spec, and run swarmplan plan'
-  exit 1
-done
 [ -z "$3" ] || export COMPOSE_PROFILES="$3"
 export COMPOSE_FILE="$2"
 services=$(docker compose config --services) && all=$(COMPOSE_PROFILES='*' docker compose config --services) || exit 1
@@ -660,15 +654,28 @@ copies_in() { grep -o '\./files/[^":]*' "$1" | sort -u || true; }
 
 ports_in() { sed -n 's/^# Public ports: //p' "$1"; }
 
+unset_in_ports() { sed -n 's/^# Unset variable of a port: //p' "$staged/$1"; }
+
+# check_env ENV-FILE NAMES: fails if the file sets one of these variables of ports. It also runs in the POSIX shell of a host.
+check_env() {
+  for variable in $2; do
+    grep -Eqs "^[^#=[:alnum:]_]*(export[[:space:]]+)?${variable}[[:space:]]*[=:]" "$1" || continue
+    echo "$1 sets $variable, the variable of a port, but the plan's load balancers and firewalls do not know that value:" \
+      'move it to an env file of the spec, and run swarmplan plan'
+    return 1
+  done
+}
+
 # as_caller COMMAND...: runs it with the variables of the caller, some of which this script has replaced with its own.
 as_caller() (
   unset LC_ALL
-  eval "$callers_variables" 2>/dev/null || true # An exported SHELLOPTS is read-only.
+  { eval "$callers_variables" || true; } 2>/dev/null # An exported SHELLOPTS is read-only.
   exec "$@"
 )
 
 # stage_compose_file FILE: puts the file with its values beside the other copies, unless it is there.
 stage_compose_file() {
+  local refusal
   [[ ! -e $staged/$1 ]] || return 0
   [[ -e $1 ]] || die "there is no $1 in $PWD"
   if ! grep -q '^# services.sh takes the values' "$1"; then
@@ -681,6 +688,7 @@ stage_compose_file() {
   [[ $(ports_in "$1") == "$(ports_in "$staged/$1")" ]] ||
     die "the services would publish $(ports_in "$staged/$1"), but the plan's load balancers and firewalls are for" \
       "$(ports_in "$1"): unset the variables of ports in this shell, or set them in an env file of the spec and run swarmplan plan"
+  refusal=$(check_env "$PWD/.env" "$(unset_in_ports "$1")") || die "$refusal"
 }
 
 # Puts the files of the spec's folder together as the hosts get them. Stops before any host is changed if one is missing.
@@ -696,7 +704,7 @@ stage_files() {
 }
 
 main() {
-  local argument dry_run='' profiles='' name file answer left code at=0 chosen=() lost=()
+  local argument dry_run='' profiles='' name file guard='' answer left code at=0 chosen=() lost=()
   way_options "$@"
   set -- "${own_arguments[@]}"
   while (($#)); do
@@ -725,10 +733,12 @@ main() {
   for name in "${chosen[@]}"; do stage_compose_file "${file_of[$name]}"; done
   for name in "${chosen[@]}"; do
     at=$((at + 1)) code=0 file=${file_of[$name]}
+    # Without a .env here, a host keeps the one that it has.
+    [[ -e .env ]] || guard="$(declare -f check_env); check_env \"\$HOME/\$1/.env\" '$(unset_in_ports "$file")' || exit 1; "
     if [[ $dry_run ]]; then
-      answer=$(on "${way_of[$name]}" sh -c "$look" services.sh "$folder" "$file" 2>&1 <"$staged/$file") || code=$?
+      answer=$(on "${way_of[$name]}" sh -c "$guard$look" services.sh "$folder" "$file" 2>&1 <"$staged/$file") || code=$?
     else
-      answer=$(send_files "$file" | on "${way_of[$name]}" sh -c "$start" services.sh "$folder" "$file" "$profiles" 2>&1) ||
+      answer=$(send_files "$file" | on "${way_of[$name]}" sh -c "$guard$start" services.sh "$folder" "$file" "$profiles" 2>&1) ||
         code=$?
     fi
     if ((code == 0)); then
