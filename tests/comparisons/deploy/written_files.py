@@ -237,11 +237,13 @@ class ServicesScript(WithValues):
             assert_stops(name)
         os.renames("plan/.env", "host/shop/.env")
         assert_stops("PORT")
-        for of_hosts, of_spec in ("# PORT=82\nDB_PORT=1\ndb.PORT=1\nPORTS=2\nA=x PORT=3\n", ""), ("PORT=82", "PORT=80"):
+        other_names = "# PORT=82\nDB_PORT=1\ndb.PORT=1\nPORTS=2\nA=x PORT=3\n"
+        for of_hosts, of_spec, port in (other_names, "", "${PORT:-80}:80"), ("PORT=82", "PORT=80", "80:80"):
             write("plan/.env", of_hosts)
             write("prod.env", of_spec)
             done = run(["plan/services.sh"], self.shell)
             self.assertEqual(done.returncode, 0, done.stderr)
+            self.assertIn(port, yaml.safe_load(read("host/shop/compose.yml"))["services"]["web"]["ports"])
         self.assertEqual(read("calls").count("compose up -d"), 2)
 
     @without_client
