@@ -68,6 +68,7 @@ IFS= read -r -d '' start <<'END' || true
 umask 077 && mkdir -p "$HOME/$1" && cd "$HOME/$1" && chmod 700 . && tar -xpf - || exit 1
 [ -z "$3" ] || export COMPOSE_PROFILES="$3"
 export COMPOSE_FILE="$2"
+# Compose only warns if a value in .env refers to a variable that the host lacks, and leaves that part out.
 # With an empty project, this warning can come only from .env. It is not shown, because the name may be part of a password.
 if echo 'services: {}' | docker compose -f - config -q 2>&1 | grep -q 'variable is not set'; then
   echo 'a value in .env refers to a variable that is not set on the host, so a part of it would be lost: move that line to an' \
@@ -75,7 +76,6 @@ if echo 'services: {}' | docker compose -f - config -q 2>&1 | grep -q 'variable 
   exit 1
 fi
 services=$(docker compose config --services) && all=$(COMPOSE_PROFILES='*' docker compose config --services) || exit 1
-# Compose only warns if a value in .env refers to a variable that the host lacks, and leaves that part out.
 # A service that an earlier --profile has started is updated too.
 for running in $(docker compose ps --services); do
   if echo "$all" | grep -qxF "$running"; then services="$services $running"; else echo "swarmplan-left $running"; fi
