@@ -79,7 +79,7 @@ struct Adder {
   CLI::Option* operator()(std::vector<std::string>* list) const {
     CLI::Option* added = app.add_option(option.names, *list, option.help);
     if (option.names.starts_with('-')) added->expected(1)->allow_extra_args(false)->take_all();
-    if (!option.more.variable.empty()) added->delimiter(',');
+    if (option.more.commas || !option.more.variable.empty()) added->delimiter(',');
     if (option.more.absolute) added->check(refuse_relative);
     return option.more.choices.empty() ? added : added->check(one_with_file(option.more.choices));
   }

@@ -36,9 +36,8 @@ void add_parts(Options& options, LiveArguments& swarm) {
 
 /// For commands that judge a layout, planned or running. `swarm`: null if the command asks no engine.
 void add_layout(Options& options, std::string& spec, LiveArguments* swarm) {
-  Option file{
-      "SPEC", &spec, "",
-      "A spec (TOML), a snapshot, or the output of docker node inspect; - reads standard input"};
+  Option file{"SPEC", &spec, "",
+              "A spec (TOML), a snapshot, or the output of docker node inspect; - reads standard input"};
   file.more.preset = kDefaultSpec;
   if (swarm == nullptr) {
     options.push_back(std::move(file));
@@ -141,7 +140,10 @@ void add_apply_on_machines(Options& options, ApplyArguments& apply) {
                      "A command that succeeds on a machine once its member of a replicated store has caught up. It "
                      "runs with sh, and gets the machine's name as $1; repeatable",
                      applied});
-  options.push_back({"--timeout", &apply.timeout, "SECONDS", "Stop after this long without progress",
+  options.push_back({"--timeout",
+                     &apply.timeout,
+                     "SECONDS",
+                     "Stop after this long without progress",
                      {.preset = std::to_string(apply.timeout.value_or(0)), .needs = "--apply"}});
   options.push_back({"--addresses", &apply.ssh.addresses, "FILE",
                      "Addresses that replace those of the spec and the Swarm: a line NAME ADDRESS for each machine, "
@@ -222,8 +224,11 @@ void add_lint(Options& options, Arguments& arguments) {
                      "(.json), and folders that contain such files",
                      {.several = true, .preset = kDefaultSpec}});
   options.push_back(
-      {"-c,--compose-file", &lint.merged, "FILE",
-       "A stack file of one deployment, merged as docker stack deploy -c merges them; repeatable, later files win"});
+      {"-c,--compose-file",
+       &lint.merged,
+       "FILE",
+       "A stack file of one deployment, merged as docker stack deploy -c merges them; repeatable, later files win",
+       {.commas = true}});
   add_named_stacks(options, lint.swarm);
   add_variables(options, lint.variables);
   options.push_back({"--select",
@@ -257,9 +262,8 @@ void add_lint(Options& options, Arguments& arguments) {
                      "",
                      "Print what --fix would change, and write nothing; exit with 1 if there are changes",
                      {.excludes = "--fix"}});
-  options.push_back(
-      {"--unsafe", &lint.unsafe, "",
-       "With --fix or --diff: include fixes that guess your intent or change what docker compose does"});
+  options.push_back({"--unsafe", &lint.unsafe, "",
+                     "With --fix or --diff: include fixes that guess your intent or change what docker compose does"});
   options.push_back({"-q,--quiet", &lint.quiet, "", "Print only findings, without the summary and notes"});
   options.push_back(
       {"--verbose", &lint.verbose, "", "Also list minor findings, and the detected type of each file in a folder"});
@@ -324,7 +328,9 @@ void add_own_application(Options& options, RehearseArguments& rehearse) {
   options.push_back({"--secret", &rehearse.secrets, "NAME=FILE",
                      "The external secret NAME gets the content of FILE in place of a random value; repeatable"});
   options.push_back({"--config", &rehearse.configs, "NAME=FILE", "The same for an external config"});
-  options.push_back({"--wait", &rehearse.wait, "SECONDS",
+  options.push_back({"--wait",
+                     &rehearse.wait,
+                     "SECONDS",
                      "How long the application may take to answer once Swarm has started its tasks",
                      {.preset = "60"}});
 }
@@ -341,13 +347,13 @@ void add_rehearse(Options& options, Arguments& arguments) {
        "tests; use commas for simultaneous failures"});
   options.push_back({"--stop", &rehearse.stop, "REF[,REF]", "Shut down the engines of REF cleanly"});
   options.push_back({"--cut", &rehearse.cut, "A:B[,C:D]", "Stop all traffic between the locations A and B"});
-  options.push_back({"--one-way", &rehearse.one_way, "A:B[,C:D]",
-                     "Drop the packets from A to B, but not those from B to A"});
+  options.push_back(
+      {"--one-way", &rehearse.one_way, "A:B[,C:D]", "Drop the packets from A to B, but not those from B to A"});
   options.push_back(
       {"--slow", &rehearse.slow, "A:B=TIME", "Make the round trip between A and B take TIME, such as 2s"});
   options.push_back({"--lossy", &rehearse.lossy, "A:B=N%", "Drop N percent of the packets between A and B"});
-  options.push_back({"--flap", &rehearse.flap, "A:B=TIME",
-                     "Stop the traffic between A and B for TIME, pass it for TIME, and so on"});
+  options.push_back(
+      {"--flap", &rehearse.flap, "A:B=TIME", "Stop the traffic between A and B for TIME, pass it for TIME, and so on"});
   options.push_back({"--drain", &rehearse.drain, "REF[,REF]", "Drain the nodes of REF"});
   options.push_back({"--update", &rehearse.update, "SERVICE", "Force a rolling update of SERVICE"});
   options.push_back({"--all", &rehearse.all, "KIND",
@@ -458,11 +464,8 @@ void add_snapshot(Options& options, Arguments& arguments) {
 
 /// For commands that need a running Swarm.
 void add_dump(Options& options, std::string& dump, LiveArguments& swarm) {
-  options.push_back({"SNAPSHOT",
-                     &dump,
-                     "",
-                     "The output of swarmplan snapshot; - reads standard input",
-                     {.excludes = "--live"}});
+  options.push_back(
+      {"SNAPSHOT", &dump, "", "The output of swarmplan snapshot; - reads standard input", {.excludes = "--live"}});
   add_live(options, swarm);
   add_parts(options, swarm);
 }
@@ -476,26 +479,54 @@ void add_import(Options& options, Arguments& arguments) {
 
 void add_deploy(Options& options, Arguments& arguments) {
   DeployArguments& deploy = std::get<DeployArguments>(arguments);
-  options.push_back({"SPEC", &deploy.words, "",
-                     "The spec, if it has a dot or a slash; cluster.toml by default. Any other word names a stack, or a "
-                     "service such as shop_web, and only those are deployed. With -c, the name of the stack",
-                     {.several = true}});
-  options.push_back({"-c,--compose-file", &deploy.files, "FILE",
-                     "Deploy this stack file without a spec, as docker stack deploy does; repeatable. - reads standard input"});
+  options.push_back(
+      {"SPEC",
+       &deploy.words,
+       "",
+       "The spec, if it has a dot or a slash; cluster.toml by default. Any other word names a stack, or a "
+       "service such as shop_web, and only those are deployed. With -c, the name of the stack",
+       {.several = true}});
+  options.push_back(
+      {"-c,--compose-file",
+       &deploy.files,
+       "FILE",
+       "Deploy this stack file without a spec, as docker stack deploy does; repeatable. - reads standard input",
+       {.commas = true}});
   options.push_back({"--env-file", &deploy.env_files, "FILE",
-                     "Read values for variables from FILE; repeatable. The shell overrides it, and it overrides env_file in the spec"});
+                     "Read values for variables from FILE; repeatable. The shell overrides it, and it overrides "
+                     "env_file in the spec"});
   add_shared(options, deploy.places);
-  options.push_back({"--check,--dry-run", &deploy.check, "", "List the changes and make all checks, but change nothing"});
-  options.push_back({"--wait", &deploy.wait, "", "Change nothing, and wait until the Swarm runs what the files say", {.excludes = "--check"}});
-  options.push_back({"--prune", &deploy.prune, "", "Remove services that the files no longer have, and unused older versions of secrets and configs"});
-  options.push_back({"--with-registry-auth", &deploy.with_registry_auth, "", "Store your registry login in the Swarm, so that the nodes can pull private images"});
-  options.push_back({"--resolve-image", &deploy.resolve_image, "WHEN",
-                     "Which tags to look up in their registries. By default, all are, but a database, cache or queue keeps its build",
-                     {.choices = {"always", "changed", "never"}}});
+  options.push_back(
+      {"--check,--dry-run", &deploy.check, "", "List the changes and make all checks, but change nothing"});
+  options.push_back({"--wait",
+                     &deploy.wait,
+                     "",
+                     "Change nothing, and wait until the Swarm runs what the files say",
+                     {.excludes = "--check"}});
+  options.push_back(
+      {"--prune", &deploy.prune, "",
+       "Remove services that the files no longer have, and unused older versions of secrets and configs"});
+  options.push_back({"--with-registry-auth", &deploy.with_registry_auth, "",
+                     "Store your registry login in the Swarm, so that the nodes can pull private images"});
+  options.push_back(
+      {"--resolve-image",
+       &deploy.resolve_image,
+       "WHEN",
+       "Which tags to look up in their registries. By default, all are, but a database, cache or queue keeps its build",
+       {.choices = {"always", "changed", "never"}}});
   options.push_back({"--allow", &deploy.allowed, "WHAT",
-                     "Accept a risk that a refusal names: swarm, data:SERVICE, unpinned:SERVICE, down:SERVICE, new:STACK or network:NAME; repeatable"});
-  options.push_back({"--timeout", &deploy.timeout, "SECONDS", "Fail after this long without progress", {.preset = std::to_string(*deploy.timeout)}});
-  options.push_back({"-d,--detach", &deploy.detach, "", "With -c, send the changes and do not wait", {.needs = "--compose-file", .excludes = "--wait"}});
+                     "Accept a risk that a refusal names: swarm, data:SERVICE, unpinned:SERVICE, down:SERVICE, "
+                     "new:STACK or network:NAME; repeatable"});
+  options.push_back({"--timeout",
+                     &deploy.timeout,
+                     "SECONDS",
+                     "Fail after this long without progress",
+                     {.preset = std::to_string(*deploy.timeout)}});
+  options.push_back({"-d,--detach",
+                     &deploy.detach,
+                     "",
+                     "With -c, send the changes and do not wait",
+                     {.needs = "--compose-file", .excludes = "--wait"}});
   options.push_back({"--context", &deploy.context, "NAME", kContext});
   options.push_back(choice("--format", deploy.format, kFormat, {"text", "json"}));
   options.push_back({"-q,--quiet", &deploy.quiet, "", "Print no progress"});
@@ -515,8 +546,7 @@ void add_migrate(Options& options, Arguments& arguments) {
                      "The current layout: a spec or a snapshot; - reads standard input. Omit it with "
                      "--live or --apply"});
   options.push_back({"TO", &migrate.to, "", "The new layout: a spec or a snapshot", {.preset = kDefaultSpec}});
-  options.push_back(
-      {"--live", &migrate.swarm.live, "", "Start from the Swarm that the Docker client connects to"});
+  options.push_back({"--live", &migrate.swarm.live, "", "Start from the Swarm that the Docker client connects to"});
   options.push_back({"--context", &migrate.swarm.context, "NAME", kLiveContext});
   add_places(options, migrate.places);
   options.push_back(choice("--format", migrate.format, kFormat, {"text", "json"}));
@@ -559,7 +589,9 @@ void add_maintain(Options& options, Arguments& arguments) {
                      "Run this on each machine before its drain, such as a switchover. It must be safe to repeat; "
                      "repeatable",
                      applied});
-  options.push_back({"--progress", &maintain.progress_file, "FILE",
+  options.push_back({"--progress",
+                     &maintain.progress_file,
+                     "FILE",
                      "The file that records what is done; it is removed at the end",
                      {.preset = maintain.progress_file, .needs = "--apply"}});
   add_root(options, maintain.root);
@@ -568,8 +600,7 @@ void add_maintain(Options& options, Arguments& arguments) {
 void add_rebalance(Options& options, Arguments& arguments) {
   RebalanceArguments& rebalance = std::get<RebalanceArguments>(arguments);
   add_dump(options, rebalance.dump, rebalance.swarm);
-  options.push_back(
-      choice("--format", rebalance.format, "Output format; sh prints only the commands", {"text", "sh"}));
+  options.push_back(choice("--format", rebalance.format, "Output format; sh prints only the commands", {"text", "sh"}));
   add_shared(options, rebalance.places);
   add_root(options, rebalance.root);
 }
@@ -581,7 +612,9 @@ void add_init(Options& options, Arguments& arguments) {
                      "",
                      "File to write; - prints it. With --recipe, the folder to write, by default recipes/NAME",
                      {.preset = kDefaultSpec}});
-  options.push_back({"-f,--file", &init.files, "FILE",
+  options.push_back({"-f,--file",
+                     &init.files,
+                     "FILE",
                      "A Compose file or stack file to use; repeatable, and later files override earlier ones. No other "
                      "file is added. By default, the files in the folder of PATH are used",
                      {.excludes = "--recipe"}});
@@ -592,12 +625,13 @@ void add_init(Options& options, Arguments& arguments) {
        "The host name of the machine on which Compose runs the project, and its copy of the working folder. "
        "The machine becomes a node, and the stack keeps its volumes and files",
        {.excludes = "--recipe"}});
-  options.push_back({"--live", &init.swarm.live, "",
+  options.push_back({"--live",
+                     &init.swarm.live,
+                     "",
                      "Take the nodes, their labels and the names of the stacks from the running Swarm that the Docker "
                      "client connects to; changes nothing there",
                      {.excludes = "--recipe"}});
-  options.push_back({"--context", &init.swarm.context, "NAME", kLiveContext,
-                     {.excludes = "--recipe"}});
+  options.push_back({"--context", &init.swarm.context, "NAME", kLiveContext, {.excludes = "--recipe"}});
   add_node_places(options, init.places);
   std::vector<std::string> recipes;
   for (const auto& recipe : planner::stackfile::tested_recipes()) recipes.emplace_back(recipe.name);
@@ -789,12 +823,17 @@ constexpr OptionGroup kStackGroups[] = {{"Output", "--stack --explain"},
                                         {"Running Swarm", "--from-live --context"}};
 constexpr OptionGroup kPlanGroups[] = {kOutput, kChecks, kInput};
 constexpr OptionGroup kDeployGroups[] = {
-    kInput, {"Deploy", "--check --wait --prune --with-registry-auth --resolve-image --allow --timeout --detach --context"},
+    kInput,
+    {"Deploy", "--check --wait --prune --with-registry-auth --resolve-image --allow --timeout --detach --context"},
     kOutput};
 constexpr OptionGroup kReportGroups[] = {kOutput, kFixes, kChecks, kInput, kSwarm};
 constexpr OptionGroup kLintGroups[] = {
     {"Rules and files to check", "--select --ignore --severity --exclude --config --no-config"},
-    kOutput, kFixes, kChecks, kInput, kSwarm};
+    kOutput,
+    kFixes,
+    kChecks,
+    kInput,
+    kSwarm};
 constexpr OptionGroup kFailureGroups[] = {kFailures, kOutput, kInput, kSwarm};
 constexpr OptionGroup kSuggestGroups[] = {{"Changes to the spec", "--write --new-site"}, kOutput, kInput, kSwarm};
 constexpr OptionGroup kApply{"Changes to the Swarm", "--apply --dry-run --allow --check --timeout"};
@@ -806,7 +845,9 @@ constexpr OptionGroup kRehearseGroups[] = {
     kFailures,
     {"Your application", "--images --probe --write --read --secret --config --wait"},
     {"Test cluster", "--scale --network --distance --engine --image-tar --keep"},
-    kOutput, kInput, kSwarm};
+    kOutput,
+    kInput,
+    kSwarm};
 
 constexpr std::string_view kEveryday = "Everyday commands";
 constexpr std::string_view kLook = "Analyse and test failures";
@@ -816,8 +857,8 @@ constexpr std::string_view kParts = "Individual files of a plan, and utilities";
 constexpr std::array<CommandEntry, 24> kCommands{{
     {kEveryday, "init", "Create a starter spec, or a stack from a recipe", start<InitArguments>, add_init, kInit,
      kInitGroups},
-    {kEveryday, "plan", "Generate the stack files and scripts, and print the report", start<PlanArguments>,
-     add_plan, kPlan, kPlanGroups},
+    {kEveryday, "plan", "Generate the stack files and scripts, and print the report", start<PlanArguments>, add_plan,
+     kPlan, kPlanGroups},
     {kEveryday, "deploy", "Compare your files with the Swarm, send what differs, and wait", start<DeployArguments>,
      add_deploy, kDeploy, kDeployGroups},
     {kEveryday, "report", "Report which failures cause an outage, and what to change", start<ReportArguments>,
@@ -826,8 +867,8 @@ constexpr std::array<CommandEntry, 24> kCommands{{
      add_lint, kLint, kLintGroups},
     {kEveryday, "explain", "Explain a lint rule: its reason, an example and the fix", start<ExplainArguments>,
      add_explain, kExplain},
-    {kLook, "simulate", "Simulate failures, drains or network partitions", start<SimulateArguments>,
-     add_simulate, kSimulate, kFailureGroups},
+    {kLook, "simulate", "Simulate failures, drains or network partitions", start<SimulateArguments>, add_simulate,
+     kSimulate, kFailureGroups},
     {kLook, "suggest", "Suggest where to place managers and data quorums", start<SuggestArguments>, add_suggest,
      kSuggest, kSuggestGroups},
     {kLook, "rehearse", "Test failures on real Docker engines started on this machine", start<RehearseArguments>,

@@ -1,5 +1,6 @@
 #pragma once
-// The commands and their options, as data. cli/arguments/arguments.cpp gives them to the library that reads the command line.
+// The commands and their options, as data. cli/arguments/arguments.cpp gives them to the library that reads the command
+// line.
 #include <optional>
 #include <span>
 #include <string>
@@ -19,6 +20,7 @@ struct OptionLimits {
   std::string needs = {};                 // an option that must be given too
   std::string excludes = {};              // an option that must not
   std::string variable = {};              // of the environment, in place of the option; a list has commas there
+  bool commas = false;                    // of a list: one value may have several, separated by commas
   bool absolute = false;                  // of a list: each value is a path on the nodes
 };
 

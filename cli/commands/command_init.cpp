@@ -70,7 +70,7 @@ void require_compose_files(const std::vector<std::string>& files, Streams& strea
       throw Error(ExitCode::bad_input, Message("{}:{}: is not valid YAML: {}", file, yaml.findings.front().where.line,
                                                yaml.findings.front().message));
     const auto has = [&](const char* key) { return yaml.root && yaml.root->find(key) != nullptr; };
-    if (std::ranges::none_of(std::array{"services", "networks", "volumes", "secrets", "configs"}, has))
+    if (std::ranges::none_of(std::array{"services", "include", "networks", "volumes", "secrets", "configs"}, has))
       throw Error(ExitCode::bad_input,
                   Message("{}: is not a Compose file\n  fix: name a YAML file with a top-level key services", file));
     has_services = has_services || planner::pipeline::has_services(file, text);
@@ -207,7 +207,8 @@ void tell_alternatives(const std::vector<planner::init::Alternative>& alternativ
   if (alternatives.empty()) return;
   tell(streams, "\nThese alternatives{} were not used. If you deploy one of them, {}:\n",
        alternatives.size() > kMostListed ? fmt::format(", and {} more,", alternatives.size() - kMostListed) : "",
-       std::ranges::all_of(alternatives, [](const auto& each) { return each.stack.empty(); }) ? "run its command" : "follow its line");
+       std::ranges::all_of(alternatives, [](const auto& each) { return each.stack.empty(); }) ? "run its command"
+                                                                                              : "follow its line");
   for (const auto& [files, stack] : std::span(alternatives).first(std::min(alternatives.size(), kMostListed)))
     if (stack.empty())
       tell(streams, "    {}{}\n", path == "-" ? "" : "rm " + planner::text::shell_word(path) + " && ",
@@ -237,7 +238,8 @@ ExitCode init_spec(const InitArguments& arguments, Streams& streams) {
   const std::string path = arguments.path.empty() ? kDefaultSpec : arguments.path;
   const std::filesystem::path folder = std::filesystem::path(path).parent_path();
   if (!arguments.files.empty() && planner::pipeline::is_yaml_name(path))
-    throw Error(ExitCode::bad_input, Message("{}: would be the name of the new spec\n  fix: write -f before each Compose file", path));
+    throw Error(ExitCode::bad_input,
+                Message("{}: would be the name of the new spec\n  fix: write -f before each Compose file", path));
   if (!arguments.from.empty() && arguments.swarm.asked())
     throw Error(ExitCode::bad_input,
                 Message("--from plans a new Swarm, so it cannot be used with --live or --context"));

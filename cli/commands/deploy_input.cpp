@@ -17,7 +17,6 @@
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/input/stackfile/secret_variables.hpp"
 #include "planner/operations/deploy/change_list.hpp"
 
 namespace cli {
@@ -113,6 +112,11 @@ void add_stacks(SpecWithValues& values, DeployInput& input) {
     for (const planner::pipeline::StoppingFinding& stop : values.stops)
       if (stop.stack == stack.name) stack.doubts.push_back(doubt_of(stop));
     for (const planner::pipeline::StoppingFinding& stop : in_files.stops) stack.doubts.push_back(doubt_of(stop));
+    for (planner::pipeline::FilledObject& object : filled.inline_objects)
+      if (object.content)
+        stack.contents[{object.kind, object.name}] = std::move(*object.content);
+      else
+        stack.lacking_variables[{object.kind, object.name}] = object.variable;
     stack.unpinned = in_files.unpinned;
     stack.allows_plain_overlays = in_files.allows_plain_overlays;
     input.request.stacks.push_back(std::move(stack));

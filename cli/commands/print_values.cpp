@@ -11,6 +11,7 @@
 #include "cli/console/colours.hpp"
 #include "cli/files/input_files.hpp"
 #include "cli/files/input_text.hpp"
+#include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/pipeline/filled_stacks.hpp"
 #include "planner/commands/pipeline/plan.hpp"
@@ -42,12 +43,14 @@ FilledStack file_of_hosts(const planner::report::Report& report, const std::stri
   return planner::pipeline::filled_host_file(report, of_edges);
 }
 
-FilledStack stack_of_swarm(const planner::report::Report& report, const planner::model::FileLookup& read,
+FilledStack stack_of_swarm(const planner::pipeline::Assessed& assessed, const planner::model::FileLookup& read,
                            const planner::model::Variables& shell) {
+  const planner::report::Report& report = assessed.report.value();
   const planner::model::Cluster& cluster = report.facts.cluster;
   if (cluster.control != planner::model::Control::centralized)
     refuse_values(report, "the layout has no Swarm; add --file compose.yml for the file of its service hosts");
-  const std::vector<FilledStack> stacks = planner::pipeline::filled_stacks(report, read, shell);
+  const std::vector<FilledStack> stacks =
+      planner::pipeline::filled_stacks(assessed, read, shell, planner::pipeline::Reader::docker);
   if (!cluster.lists_stacks()) return stacks.front();
   const planner::pipeline::ChosenStack chosen = planner::pipeline::choose_stack(cluster);
   if (chosen.source == nullptr) refuse_values(report, chosen.refusal);
@@ -65,6 +68,17 @@ void refuse_defaults(const FilledStack& stack) {
                       names.size() == 1 ? "that variable" : "those variables"));
 }
 
+void tell_to_create(const planner::pipeline::FilledObject& object, Streams& streams) {
+  const std::string name = planner::text::shell_word(object.name);
+  if (object.variable.empty())
+    tell(streams, "note: Docker expects the {0} {1} to exist. swarmplan deploy creates it from {0}s.{2}.content.\n",
+         object.kind, name, object.key);
+  else  // Unlike echo, printf adds no line break to a password.
+    tell(streams,
+         "note: Docker expects the {0} {1} to exist. To create it: printf %s \"${2}\" | docker {0} create {1} -\n",
+         object.kind, name, object.variable);
+}
+
 }  // namespace
 
 ExitCode print_with_values(const PrintArguments& arguments, Streams& streams) {
@@ -79,7 +93,7 @@ ExitCode print_with_values(const PrintArguments& arguments, Streams& streams) {
   const planner::pipeline::Assessed assessed = planner::pipeline::assess_for_values(text, file, inputs);
   read[file] = text;
   if (!assessed.report) return report_invalid(assessed.errors, read, streams);
-  const FilledStack stack = arguments.file.empty() ? stack_of_swarm(*assessed.report, inputs.read, shell)
+  const FilledStack stack = arguments.file.empty() ? stack_of_swarm(assessed, inputs.read, shell)
                                                    : file_of_hosts(*assessed.report, arguments.file);
   if (!stack.errors.empty()) return report_invalid(stack.errors, read, streams);
   std::vector<planner::text::Finding> stops = planner::pipeline::stops_on_spec(assessed.report->facts, stack);
@@ -95,6 +109,7 @@ ExitCode print_with_values(const PrintArguments& arguments, Streams& streams) {
            "note: {0} is empty in a service, and Docker would give it the value of your shell. Run Docker "
            "with env -u {0}.\n",
            name);
+  for (const planner::pipeline::FilledObject& object : stack.inline_objects) tell_to_create(object, streams);
   return ExitCode::done;
 }
 

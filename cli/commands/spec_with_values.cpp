@@ -26,7 +26,7 @@ SpecWithValues read_spec_with_values(const std::string& spec, const std::vector<
     throw Error(ExitCode::bad_input,
                 fmt::format("{}: the layout has no Swarm; services.sh of its plan starts the services", file));
   std::vector<planner::pipeline::FilledStack> stacks =
-      planner::pipeline::filled_stacks(*assessed.report, inputs.read, shell_variables());
+      planner::pipeline::filled_stacks(assessed, inputs.read, shell_variables(), planner::pipeline::Reader::deploy);
   std::vector<planner::pipeline::StoppingFinding> stops = planner::pipeline::stopping_findings(*assessed.report);
   return {std::move(*assessed.report), std::move(stacks), std::move(stops)};
 }

@@ -119,7 +119,6 @@ planner::model::FileFound size_of(const std::string& path, const Bounds& bounds)
 }
 
 }  // namespace
-
 planner::model::Variables shell_variables() {
   planner::model::Variables result;
   for (const std::string& text : own_environment()) {
@@ -198,10 +197,9 @@ planner::model::InputFiles input_files(planner::text::Sources& read, const Varia
   result.size = [bounds](const std::string& path) { return size_of(path, bounds); };
   if (arguments.env_files.empty() && !arguments.from_environment) return result;
   const planner::model::Variables own = arguments.from_environment ? shell_variables() : planner::model::Variables();
-  planner::model::EnvValues values{own};
-  std::istringstream nothing;
+  planner::text::VariableScope values{own};
   for (const std::string& file : arguments.env_files) {
-    const std::string text = open_input(file, nothing).text;
+    const std::string text = read_env_text(file);
     const std::string wrong = planner::compose::add_variables(text, values, own);
     result.env_files.push_back({file, text});
     if (wrong.empty()) continue;

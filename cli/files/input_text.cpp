@@ -2,11 +2,13 @@
 #include "cli/files/input_text.hpp"
 
 #include <optional>
+#include <sstream>
 #include <utility>
 
 #include "cli/console/colours.hpp"
 #include "cli/console/error.hpp"
 #include "cli/files/input.hpp"
+#include "planner/base/docker/env_file.hpp"
 #include "planner/base/text/sources.hpp"
 #include "planner/input/intake/encoding.hpp"
 #include "planner/input/intake/large_dump.hpp"
@@ -74,6 +76,14 @@ Input open_input(const std::string& name, std::istream& in) {
   }
   require_utf8(name, bytes);
   return planner::intake::take_in(std::move(bytes));
+}
+
+std::string read_env_text(const std::string& name) {
+  std::istringstream nothing;
+  std::string bytes = read_input(name, nothing, planner::text::kLargestInput);
+  if (planner::docker::is_utf8_outside_comments(bytes)) return bytes;
+  require_utf8(name, bytes);
+  return planner::intake::take_in(std::move(bytes)).text;
 }
 
 void tell_notes(const std::string& name, const planner::intake::Form& form, Streams& streams) {

@@ -20,6 +20,9 @@ using planner::intake::Input;
 /// the input is unreadable, too large or not UTF-8.
 Input open_input(const std::string& name, std::istream& in);
 
+/// Reads an env file. Like Compose, it accepts comments in another encoding.
+std::string read_env_text(const std::string& name);
+
 /// Prints a note on the lines that cleaning skipped, which `form` records.
 void tell_notes(const std::string& name, const planner::intake::Form& form, Streams& streams);
 

@@ -63,14 +63,14 @@ std::string random_value() {
 }
 
 void create_externals(RehearsalContext& context) {
-  const std::string random_file = std::string(kHome) + "/value";
+  const std::string value_file = std::string(kHome) + "/value";
   for (const planner::drills::ExternalObject& object : context.plan.application->externals) {
     if (object.kind == "network") {
       run_on_manager(context, {"network", "create", "--driver", "overlay", "--attachable", "--", object.name});
       continue;
     }
-    std::ofstream(random_file) << random_value();
-    const std::string file = object.file.empty() ? random_file : std::filesystem::absolute(object.file).string();
+    std::ofstream(value_file) << (object.content.empty() ? random_value() : object.content);
+    const std::string file = object.file.empty() ? value_file : std::filesystem::absolute(object.file).string();
     expect_success(ask(context.programs, first_manager(context), {object.kind, "create", "--", object.name, file},
                        kAnswerOfManager),
                    fmt::format("docker {} create {}", object.kind, object.name));

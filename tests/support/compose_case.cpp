@@ -32,7 +32,7 @@ ComposeResult run(const ComposeCase& given) {
   result.changes = assessed.report->facts.cluster.changes;
   if (!result.findings.empty()) return result;
   CHECK(changed_by_printing(assessed.report->facts.stack.tree) == "");
-  result.stack = deployment::emit_stack_yaml(*assessed.report);
+  result.stack = deployment::emit_judged_stack(*assessed.report);
   return result;
 }
 

@@ -24,7 +24,13 @@ enum class Treatment {
 };
 
 /// How swarmplan converts it.
-enum class Outcome { kept, rewritten, left_out, refused };
+enum class Outcome {
+  kept,
+  rewritten,
+  needless,  // left out, and the service runs the same without it
+  left_out,  // with a warning
+  refused,
+};
 
 /// The types that deploy accepts, combined with |. kNumber includes whole numbers.
 using Shapes = unsigned;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cstdint>
 
 #include "planner/base/docker/names.hpp"
 #include "planner/base/docker/template.hpp"
@@ -25,6 +26,17 @@ std::string_view trimmed_right(std::string_view text) {
 
 bool in_name(char c) {
   return text::is_ascii_alnum(c) || c == '_' || c == '.' || c == '-' || c == '[' || c == ']' || (c & 0x80) != 0;
+}
+
+/// Returns the first character beyond ASCII that Compose refuses in a name, or 0. Most of them cannot be seen, like the
+/// byte order mark of a file that was appended to another.
+char32_t refused_character(std::string_view name) {
+  for (std::size_t at = 0; at < name.size();) {
+    const text::Utf8Character each = text::character_at(name, at);
+    if (each.is_valid && each.bytes > 1 && !text::is_letter_or_number(each.code)) return each.code;
+    at += each.bytes;
+  }
+  return 0;
 }
 
 /// Doubles each dollar that starts no variable.
@@ -131,6 +143,9 @@ bool EnvReader::statement() {
   EnvLine line;
   line.line = line_;
   line.name = std::string(trimmed_right(rest.substr(0, end)));
+  if (const char32_t code = refused_character(line.name); code != 0)
+    return trouble(line_, code == 0xFEFF ? "has a byte order mark (U+FEFF) before or in its name"
+                                         : fmt::format("has the character U+{:04X} in its name", std::uint32_t{code}));
   if (line.name.empty() || !std::ranges::all_of(line.name, in_name)) return trouble(line_, "is not NAME=value");
   at_ += end;
   if (end == rest.size()) return keep(std::move(line));
@@ -194,6 +209,13 @@ EnvFile read_env_file(std::string_view text) {
     if (!file.trouble && text::first_byte_not_utf8(line.name + line.value.value_or("")))
       file.trouble = EnvTrouble{line.line, std::string(kNotUtf8), true};
   return file;
+}
+
+bool is_utf8_outside_comments(std::string_view bytes) {
+  const std::optional<std::size_t> other = text::first_byte_not_utf8(bytes);
+  const bool has_only_returns =
+      bytes.find('\n') == std::string_view::npos && bytes.find('\r') != std::string_view::npos;
+  return other && !has_only_returns && !read_env_file(bytes).trouble;
 }
 
 EnvFile read_raw_env_file(std::string_view text) {

@@ -35,4 +35,7 @@ struct EnvFile {
 EnvFile read_env_file(std::string_view text);
 EnvFile read_raw_env_file(std::string_view text);
 
+/// Returns true if only the comments of the file have bytes that are not UTF-8. Compose reads such a file.
+bool is_utf8_outside_comments(std::string_view bytes);
+
 }  // namespace planner::docker

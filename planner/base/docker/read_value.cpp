@@ -28,6 +28,7 @@ model::Value<T> read_typed(const yaml::YamlValue* value, Parse parse) {
       variable ? (parsed ? Given::by_default : Given::at_deploy) : (parsed ? Given::fixed : Given::invalid);
   model::Value<T> result(parsed.value_or(T{}), value->where, how);
   result.written = value->text;
+  result.open = value->open;
   return result;
 }
 
@@ -57,7 +58,10 @@ model::Text read_text(std::string written, text::SourceRange where) {
 }
 
 model::Text read_text(const yaml::YamlValue* value) {
-  return value != nullptr && value->is_scalar() ? read_text(value->text, value->where) : model::Text();
+  if (value == nullptr || !value->is_scalar()) return {};
+  model::Text result = read_text(value->text, value->where);
+  result.open = value->open;
+  return result;
 }
 
 model::Count read_count(const yaml::YamlValue* value) {

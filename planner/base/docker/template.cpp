@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -231,6 +232,8 @@ std::optional<Template> parse_template(std::string_view text, WordEnd end) {
   return parts || end == WordEnd::first_brace ? std::move(parts) : parse_template(text);
 }
 
+Template parts_in(std::string_view text) { return parse_template(text, WordEnd::matching_brace).value_or(Template()); }
+
 std::string print_template(const Template& parts) {
   std::string text;
   for (const TemplatePart& part : parts)
@@ -310,6 +313,14 @@ std::optional<Template> bind_names(const Template& parts, const Meaning& meaning
   binder.bind(parts, result);
   if (binder.failed) return std::nullopt;
   return result;
+}
+
+std::optional<Template> bind_values(const Template& parts, const model::Variables& values) {
+  std::map<std::string_view, Template> literals;
+  return bind_names(parts, [&](std::string_view name) -> const Template* {
+    const auto value = values.find(name);
+    return value == values.end() ? nullptr : &(literals[value->first] = {{.text = value->second}});
+  });
 }
 
 Evaluated evaluate(const Template& parts, const model::Variables& variables) {

@@ -14,16 +14,12 @@
 
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/model/input_files.hpp"
+#include "planner/base/text/open_text.hpp"
 
 namespace planner::docker {
 
-struct TemplatePart {
-  std::string text;  // a literal, if `name` is empty
-  std::string name;
-  std::string operation;  // "", ":-", "-", ":?", "?", ":+", "+"
-  std::vector<TemplatePart> word;
-};
-using Template = std::vector<TemplatePart>;
+using text::Template;
+using text::TemplatePart;
 
 /// Says where a word ends. Compose counts the braces in it, as in ${NAME:-{"a": 1}}.
 enum class WordEnd { first_brace, matching_brace };
@@ -31,6 +27,9 @@ enum class WordEnd { first_brace, matching_brace };
 /// Returns nullopt if malformed: a $ without a name, a ${ without }, or words nested more than 20 deep. A word that is
 /// no template is literal up to the first }.
 std::optional<Template> parse_template(std::string_view text, WordEnd end = WordEnd::first_brace);
+
+/// Reads a text that is known to be in the grammar of Compose.
+Template parts_in(std::string_view text);
 
 /// Returns the text in the grammar of Compose, with each variable in braces.
 std::string print_template(const Template& parts);
@@ -73,6 +72,9 @@ using Meaning = std::function<const Template*(std::string_view name)>;
 /// Replaces every name that has a value. Returns nullopt if the result depends on whether a value with variables is
 /// empty, or if it is too long for a process.
 std::optional<Template> bind_names(const Template& parts, const Meaning& meaning);
+
+/// Replaces the names that have values. Returns nullopt if a required one is empty, or if the result is too long.
+std::optional<Template> bind_values(const Template& parts, const model::Variables& values);
 
 constexpr std::size_t kLongestValue = 128 * 1024;  // bytes; Linux refuses to start a process with a longer value
 

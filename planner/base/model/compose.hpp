@@ -17,6 +17,8 @@ struct ComposeFile {
   std::string name;  // as written, relative to the spec's folder
   text::SourceRange where;
   std::size_t stack = 0;  // index in Cluster::stacks
+  /// Says what names the file. `where` is then the position of the stack's first file.
+  enum class NamedBy { user, include, extends } named_by = NamedBy::user;
 };
 
 /// The top-level objects, in the form that `docker stack deploy` accepts.
@@ -44,12 +46,14 @@ struct ComposeSource {
   std::vector<std::string> empty_variables{};  // of stack files: those that got no value and have no default; sorted
   /// A verdict only gets a condition from these env files, but a stack file cannot be written without them.
   std::vector<text::Finding> absent_env_files{};
+  /// The same holds for these services, which have `build` and no image. Finding::place is the key of each.
+  std::vector<text::Finding> unnamed_builds{};
 };
 
 /// Variables that Compose reads from the .env file next to the compose files, and `docker stack deploy` does not.
 struct DotEnv {
-  std::string file;                // name for messages; empty: there is none
-  std::vector<std::string> names;  // of variables in the compose files; sorted
+  std::string file;                                 // name for messages; empty: there is none
+  std::vector<std::string> names;                   // of variables in the compose files; sorted
   std::vector<text::HarmfulSetting> settings = {};  // These use the variables. A stack file does not list them.
 };
 
@@ -65,6 +69,9 @@ struct ComposeChange {
   /// Compose lets only some clients reach this port, and Swarm lets all. The text is the port with the address 0.0.0.0,
   /// or without an address if the port is dropped.
   std::string opened_port = {};
+
+  /// If the service may need what is left out, this names it: "services.vpn.privileged".
+  std::string lost = {};
 };
 
 }  // namespace planner::model

@@ -47,6 +47,8 @@ inline constexpr const char* kWaitingCondition = "global-without-node";
 /// These require that an image that Compose builds is in a registry, and that a stack needs no way in from outside.
 inline constexpr const char* kBuiltCondition = "built-image";
 inline constexpr const char* kClosedCondition = "no-way-in";
+/// This one requires that files which Docker refuses are deployed as swarmplan converts them.
+inline constexpr const char* kConversionCondition = "conversion";
 
 struct Hazard {
   /// This lint rule found the hazard. The name is empty if the analysis found it without a rule.

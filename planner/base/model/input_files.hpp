@@ -66,7 +66,7 @@ struct GivenEnvFile {
 struct GivenStack {
   std::string name;  // for messages
   std::string text;
-  std::string stack = {};  // the NAME of --stack; empty without it
+  std::string stack = {};                      // the NAME of --stack; empty without it
   std::optional<text::Finding> as_saved = {};  // why Docker refuses the file in the way that it is saved
 };
 
@@ -77,7 +77,7 @@ struct Typed {
   std::string places = {};     // the options that gave PlaceLabels, and --root
   std::string variables = {};  // those that gave Variables
   std::string lint = {};       // what `lint` needs in addition, to give the findings of a report
-  std::string folder = {};  // in which the stack files were found; neither quoted nor with a space
+  std::string folder = {};     // in which the stack files were found; neither quoted nor with a space
 };
 
 struct InputFiles {
@@ -98,7 +98,6 @@ struct InputFiles {
   bool part_of_stack = false;   // another file may define the volumes, networks, secrets and configs of `stacks`
   std::vector<GivenEnvFile> env_files = {};  // `variables` has their values, and those of --interpolate
   bool lacks_values = false;                 // a line of those files uses a variable without a value
-  bool for_deploy = false;                   // the stacks are to be written, which needs StackInput::open
 };
 
 }  // namespace planner::model

@@ -26,10 +26,10 @@ struct Pair {
 
 struct PortMapping {
   Value<int> target{};
-  Value<int> published{};                // missing: Swarm chooses one
+  Value<int> published{};                     // missing: Swarm chooses one
   Text protocol = Text::with_default("tcp");  // tcp, udp, sctp
   Text mode = Text::with_default("ingress");  // ingress, host
-  int count = 1;                         // of published ports: more than one for a range, which starts at `published`
+  int count = 1;  // of published ports: more than one for a range, which starts at `published`
   text::SourceRange where{};
 
   bool is_host() const { return mode == "host"; }
@@ -37,6 +37,7 @@ struct PortMapping {
   /// True if it depends on the default of a variable which ports of the nodes are taken.
   bool is_assumed() const { return published.is_assumed() || protocol.is_assumed() || mode.is_assumed(); }
   bool has_variable() const;
+  bool is_open() const { return target.is_open() || published.is_open() || protocol.is_open() || mode.is_open(); }
   /// Firewalls are planned only for such ports, and load balancers and DNS checks only for those of TCP.
   bool is_fixed() const { return published && !has_variable(); }
   bool is_fixed_tcp() const { return is_fixed() && protocol == "tcp"; }
@@ -44,7 +45,7 @@ struct PortMapping {
 
 struct Mount {
   Text type = Text::with_default("volume");  // volume, bind, tmpfs, npipe, cluster
-  Text source{};                        // a volume or a path on the node; empty for a tmpfs or an anonymous volume
+  Text source{};                             // a volume or a path on the node; empty for a tmpfs or an anonymous volume
   Text target{};
   Value<bool> read_only{};
   std::string short_form{};                   // the whole entry, if it is written as "data:/var/lib/data:ro"
@@ -52,6 +53,7 @@ struct Mount {
   std::vector<yaml::YamlField> other_keys{};  // of the long form: bind, volume, tmpfs and consistency
   text::SourceRange where{};
   Text source_before_join{};  // Joining stacks replaces the key in `source` with the name that Docker uses.
+  std::shared_ptr<const text::OpenText> open{};  // of the whole entry, if it was written in the short form
 };
 
 /// A secret or config that a service uses.

@@ -27,19 +27,18 @@ struct StackContent {
 struct StackInput {
   /// The list has a text for each of StackSource::files. It is empty for a file that cannot be read.
   std::vector<std::string> texts;
-  std::optional<Variables> variables;
+  std::vector<std::string> followed_texts = {};  // for StackSource::followed_files
+  std::shared_ptr<const text::VariableScope> scope = std::make_shared<const text::VariableScope>();
+  /// If false, nothing gives values to a stack that is deployed as written, and all its variables stay.
+  bool has_values = false;
   /// If true, a variable without a value gets one at the deploy. Otherwise it is empty.
   bool others_stay_open = false;
-  /// One of StackSource::env_files is not there.
-  bool lacks_env_file = false;
   std::vector<EnvSource> env_files = {};
   /// The stack uses these variables of env files, whose values are not known.
-  UnresolvedLines unresolved = {};
+  text::EnvFileLines unresolved = {};
   /// These errors keep the stack from being read or written.
   std::vector<text::Finding> errors = {};
   OutsideInput outside = {};
-  /// The plan writes this content, and the deploy fills it in. Its variables have the grammar of Compose.
-  std::optional<StackContent> open = {};
 };
 
 /// The settings of a service in the spec that have one meaning if a dollar sign is text, and another if it is not.
@@ -83,7 +82,12 @@ struct StackSource {
 
   // Reading the stack sets the remaining members. Copies of a cluster share the large ones.
   std::shared_ptr<const StackInput> input = {};
-  /// The pointer is set only if the plan writes the stack's file, and the stack has a prefix.
+  /// The files that `include` and `extends` name. The indices refer to Cluster::compose.
+  std::vector<std::size_t> followed_files = {};
+  /// The stack is given, and Docker refuses its files. Compose accepts them, so its services are those of the
+  /// conversion.
+  bool needs_conversion = false;
+  /// The pointer is set only if the stack is converted, and has a prefix or `needs_conversion`.
   std::shared_ptr<const StackContent> content = {};
   /// The stack cannot be read because of this error, and perhaps others. The cluster then lacks its services.
   std::optional<text::Finding> error = {};
@@ -92,6 +96,12 @@ struct StackSource {
   /// This is the name of the project's folder, if the stack is given. It helps to name a stack that has no name.
   std::string project = {};
 
+  /// Returns `files` and then `followed_files`.
+  std::vector<std::size_t> all_files() const {
+    std::vector<std::size_t> all = files;
+    all.insert(all.end(), followed_files.begin(), followed_files.end());
+    return all;
+  }
   /// Returns true if a spec has the stack in a list, and so states whether the goals cover it.
   bool is_listed() const { return !given && !prefix.empty(); }
   /// Returns the table of the spec that has its services. It is empty for a stack as written.

@@ -1,36 +1,22 @@
-// Where the values of a stack come from, and what its written file leaves to the deploy.
 #pragma once
-
-#include <map>
+// Where the values of a stack come from, and what its written file leaves to the deploy.
+#include <memory>
 #include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "planner/base/text/source_range.hpp"
+#include "planner/base/text/variable_scope.hpp"
+#include "planner/base/yaml/yaml_value.hpp"
 
 namespace planner::model {
 
-using Variables = std::map<std::string, std::string, std::less<>>;
-using VariableNames = std::set<std::string, std::less<>>;
+using text::VariableNames;
+using text::Variables;
 
 /// The names of stand-ins begin like this. A stand-in is a variable whose value only swarmplan can compute.
 inline constexpr std::string_view kGeneratedPrefix = "SWARMPLAN_";
-
-/// A line of an env file that uses a variable without a value. Only the deploy can compute it.
-struct UnresolvedLine {
-  std::string file;
-  int line = 1;
-};
-
-/// The keys are the variables that the lines set.
-using UnresolvedLines = std::map<std::string, UnresolvedLine, std::less<>>;
-
-/// What env files say. No name is in both maps.
-struct EnvValues {
-  Variables known = {};
-  UnresolvedLines unresolved = {};
-};
 
 /// An env file that gives values to the variables of a stack.
 struct EnvSource {
@@ -44,21 +30,25 @@ struct FixedVariable {
   std::string name;
   std::string path;  // of the setting: "services.db.volumes"
   text::SourceRange where;
+  std::shared_ptr<const text::VariableScope> scope;
 };
 
-/// What a stand-in of the conversion means.
-struct StandIn {
-  std::string text;           // in the grammar of Compose
-  std::string variable = {};  // If it comes from the env file of a service, `origin` sets this variable.
-  UnresolvedLine origin = {};
+/// A secret or config with `content` or `environment`. Docker reads only files, so the stack has it as an external
+/// object, and the deploy creates it.
+struct InlineObject {
+  std::string kind;  // "secret" or "config"
+  std::string key;
+  std::string variable;  // It is empty for `content`.
+  std::shared_ptr<const text::OpenText> content;
+  yaml::YamlValue definition;  // It has the other keys, such as `name` and `labels`.
 };
 
 /// What the conversion of a written stack has taken from outside the compose files. The paths begin at the spec.
 struct OutsideInput {
   std::vector<FixedVariable> fixed;
-  std::map<std::string, StandIn, std::less<>> stand_ins;
+  std::vector<InlineObject> inline_objects;
   Variables secret_digests;  // by the keys of the secrets
-  /// These are the env files of services and the files of secrets that were read. A repository may lack them.
+  /// These are the env files and the files of secrets that were read. A repository may lack them.
   std::set<std::string> env_files, secret_files;
   Variables config_digests;  // by the paths of files and folders
 };

@@ -2,12 +2,17 @@
 // Defines Value, which holds one setting of a service: its value if that is known, its text as written, and its
 // position in the file. A setting of a stack file can be missing, invalid, or dependent on a variable.
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <type_traits>
 #include <utility>
 
 #include "planner/base/text/source_range.hpp"
+
+namespace planner::text {
+struct OpenText;
+}
 
 namespace planner::model {
 
@@ -49,10 +54,13 @@ class Value {
   /// Returns true if the value is the default of a variable, which the shell that deploys may override.
   bool is_assumed() const { return how_ == Given::by_default; }
   bool has_variable() const { return how_ == Given::by_default || how_ == Given::at_deploy; }
+  /// Returns true if a written stack has a variable here, even if its value is known now.
+  bool is_open() const { return has_variable() || open != nullptr; }
 
   std::string written;  // The text has the syntax of a stack file. It may be empty for a fixed value.
   text::SourceRange where;
-  bool withheld = false;  // A snapshot has left the value out, so it only seems empty.
+  std::shared_ptr<const text::OpenText> open;  // as in yaml::YamlValue
+  bool withheld = false;                       // A snapshot has left the value out, so it only seems empty.
 
  private:
   T value_{};

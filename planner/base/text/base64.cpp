@@ -21,6 +21,12 @@ std::string decode_base64(std::string_view text, void (*choose_alphabet)(base64_
 
 }  // namespace
 
+std::string to_base64(std::string_view bytes) {
+  std::string text(BASE64_ENCODE_RAW_LENGTH(bytes.size()), '\0');
+  base64_encode_raw(text.data(), bytes.size(), reinterpret_cast<const std::uint8_t*>(bytes.data()));
+  return text;
+}
+
 std::string from_base64(std::string_view text) { return decode_base64(text, base64_decode_init); }
 
 std::string from_base64url(std::string_view text) { return decode_base64(text, base64url_decode_init); }

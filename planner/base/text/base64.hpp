@@ -1,10 +1,12 @@
-// Decodes Base64.
+// Encodes and decodes Base64.
 #pragma once
 
 #include <string>
 #include <string_view>
 
 namespace planner::text {
+
+std::string to_base64(std::string_view bytes);
 
 /// Returns the bytes, or nothing if the text is not Base64. White space is skipped.
 std::string from_base64(std::string_view text);

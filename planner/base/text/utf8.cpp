@@ -22,6 +22,11 @@ std::string utf8_of(char32_t code) {
   return {bytes.begin(), bytes.begin() + size};
 }
 
+bool is_letter_or_number(char32_t code) {
+  const char category = *utf8proc_category_string(static_cast<utf8proc_int32_t>(code));
+  return category == 'L' || category == 'N';
+}
+
 int terminal_columns(char32_t code) { return utf8proc_charwidth(static_cast<utf8proc_int32_t>(code)); }
 
 std::u32string case_folded(char32_t code) {

@@ -20,6 +20,9 @@ Utf8Character character_at(std::string_view text, std::size_t at);
 
 std::string utf8_of(char32_t code);
 
+/// Returns true for the Unicode categories L and N.
+bool is_letter_or_number(char32_t code);
+
 /// Returns the width in a terminal: 2 for a wide character, and 0 for a combining one.
 int terminal_columns(char32_t code);
 

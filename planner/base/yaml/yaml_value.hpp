@@ -1,11 +1,16 @@
 #pragma once
 // A YAML value with its position, and its size for limits on memory. Aliases and merge keys are already resolved.
 #include <cstddef>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "planner/base/text/source_range.hpp"
+
+namespace planner::text {
+struct OpenText;
+}
 
 namespace planner::yaml {
 
@@ -31,6 +36,8 @@ struct YamlValue {
   std::vector<YamlField> entries{};  // of a mapping: its own in order, then merged ones; no duplicate keys
   text::SourceRange where{};         // its position; for an alias, that of its anchor
   std::string tag{};                 // a custom tag such as Compose's !reset; otherwise empty
+  /// The text before its variables got their values. It is null if `text` says the same.
+  std::shared_ptr<const text::OpenText> open{};
 
   bool is_null() const { return kind == Kind::null; }
   bool is_scalar() const { return kind == Kind::scalar; }

@@ -35,8 +35,9 @@ struct ExternalObject {
   /// The kind is "secret", "config" or "network", as in Docker's commands.
   std::string kind;
   std::string name;
-  /// `file` names the file with the value. Without a file, a secret or config gets a random value.
+  /// `file` names the file with the value. Without a file, a secret or config gets `content`, or else a random value.
   std::string file = {};
+  std::string content = {};
 };
 
 /// Sharing says which nodes see the same files in a mount.

@@ -92,7 +92,7 @@ std::map<std::string, std::string> services_with_profiles(const std::vector<std:
 std::string compose_project_name(const std::vector<std::string>& files, const std::vector<std::string>& env_files,
                                  const std::string& folder, const model::FileLookup& read) {
   std::string written = folder;
-  model::EnvValues from_files;
+  text::VariableScope from_files;
   for (const std::string& file : env_files) compose::add_variables(read(file).text.value_or(""), from_files);
   model::Variables& values = from_files.known;
   for (const std::string& file : files)

@@ -248,7 +248,9 @@ class SpecWriter {
       const pipeline::Assessed assessed = assess_parts(parts_, project_.inputs);
       const auto has_port = [](const model::Service& each) { return !each.ports.empty(); };
       const bool is_reached = assessed.report && std::ranges::any_of(assessed.report->facts.cluster.services, has_port);
-      return std::pair(count_refusals(parts_, project_.inputs), !is_reached);
+      const std::size_t builds =
+          assessed.report ? assessed.report->facts.cluster.compose_source.unnamed_builds.size() : 0;
+      return std::pair(count_refusals(parts_, project_.inputs) + builds, !is_reached);
     };
     const auto without = count_flaws();
     files.insert(files.begin() + 1, other);
@@ -334,7 +336,7 @@ class SpecWriter {
 
   /// The choices do not depend on the names of the images, so the spec stays valid when the user adds them.
   void tell_of_unnamed_builds() {
-    const std::vector<std::string> names = std::exchange(parts_.unnamed_builds, {});
+    const std::vector<std::string>& names = unnamed_builds_;
     if (names.empty()) return;
     spec_.notes.push_back(fmt::format(
         "A deploy builds nothing, so give {} an image in the Compose file, in a registry that every node reaches. Keep "
@@ -367,6 +369,7 @@ class SpecWriter {
   }
 
   void tell_of_missing(const model::ComposeSource& source) {
+    for (const text::Finding& build : source.unnamed_builds) unnamed_builds_.push_back(build.place);
     std::vector<std::string> names;
     for (const model::LeftOutService& service : source.left_out) names.push_back(service.name);
     if (!names.empty())
@@ -437,7 +440,6 @@ class SpecWriter {
     take_options_of_command();
     settle_override();
     write_compose_table({});
-    parts_.unnamed_builds = find_unnamed_builds(parts_, project_.inputs);
     name_stack();
     const std::string note_on_nodes = project_.swarm == nullptr ? fit_example_nodes() : "";
     make_choices();
@@ -465,6 +467,7 @@ class SpecWriter {
   std::optional<std::string> env_lines_;  // for the env file that such a line gives to Compose
   std::string name_variable_line_;
   std::string compose_name_;  // Compose runs the project under this name, which may be too long for a stack.
+  std::vector<std::string> unnamed_builds_;  // These services have `build` and no image.
   SpecParts parts_;
   FirstSpec spec_;
 };

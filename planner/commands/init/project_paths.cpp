@@ -168,8 +168,9 @@ class PathSettler {
           "them. swarmplan found no password in them. If a file has one, remove its path from as_configs.",
           text::join(config_files_, " and ")));
     if (!secret_files_.empty())
-      settled_.notes.push_back(fmt::format("These files have passwords, so they become secrets at the same paths: {}.",
-                                           text::join(secret_files_, " and ")));
+      settled_.notes.push_back(fmt::format(
+          "These files become secrets at the same paths, because their names or their contents suggest a password: {}.",
+          text::join(secret_files_, " and ")));
     if (!new_folders_.empty())
       settled_.notes.push_back(
           fmt::format("These folders are missing or empty here, so the spec mounts named volumes in their place: {}. "

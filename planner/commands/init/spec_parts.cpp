@@ -46,7 +46,8 @@ std::vector<text::Finding> flaws_of(const SpecParts& parts, const model::InputFi
   std::erase_if(findings, [](const text::Finding& each) {
     const rules::Rule* rule = rules::find_rule(each.rule);
     const bool may_not_start = rule != nullptr && rule->harm == model::Harm::start;
-    return each.severity < (may_not_start ? text::Severity::warning : text::Severity::error);
+    return each.rule == "image-missing" ||
+           each.severity < (may_not_start ? text::Severity::warning : text::Severity::error);
   });
   return findings;
 }
@@ -89,8 +90,6 @@ std::string SpecParts::text() const {
   spec += fmt::format("\n{}\n{}\n{}\n", labels, nodes.tables, stacks);
   ServiceLines tables = services;
   for (const auto& [service, list] : mounts) tables[service] += volumes_lines(list);
-  for (std::size_t i = 0; i < unnamed_builds.size(); ++i)
-    tables[unnamed_builds[i]] += fmt::format("image = \"built-{}:1\"\n", i);
   for (const auto& [service, lines] : tables)
     if (!lines.empty()) spec += fmt::format("[services.{}]\n{}\n", toml_text::toml_key(service).text(), lines);
   return layout::format_spec(spec);
@@ -108,18 +107,8 @@ std::size_t count_refusals(const SpecParts& parts, const model::InputFiles& inpu
     return each.severity == text::Severity::error && rule != nullptr && rule->refused;
   };
   return assessed.compose.size() +
-         static_cast<std::size_t>(std::ranges::count_if(assessed.report->findings, is_refusal));
-}
-
-std::vector<std::string> find_unnamed_builds(const SpecParts& parts, const model::InputFiles& inputs) {
-  constexpr std::string_view kTable = "services.";
-  std::vector<std::string> names;
-  for (const text::Finding& error : pipeline::open_layout(parts.text(), "cluster.toml", inputs).compose) {
-    const std::string& words = error.message;
-    if (const std::size_t end = words.find(": it is built, and has no image"); end != std::string::npos)
-      names.push_back(words.substr(kTable.size(), end - kTable.size()));
-  }
-  return names;
+         static_cast<std::size_t>(std::ranges::count_if(assessed.report->findings, is_refusal)) -
+         assessed.report->facts.cluster.compose_source.unnamed_builds.size();
 }
 
 NodesText fitting_nodes(SpecParts parts, const model::InputFiles& inputs) {

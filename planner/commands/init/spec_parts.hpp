@@ -18,19 +18,15 @@ struct SpecParts {
   std::string goals = {};  // the lines of [goals]
   ServiceLines services = {};
   ServiceMounts mounts = {};
-  /// The spec is judged as if these services had an image.
-  std::vector<std::string> unnamed_builds = {};
 
   std::string text() const;
 };
 
 pipeline::Assessed assess_parts(const SpecParts& parts, const model::InputFiles& inputs);
 
-/// Returns the number of errors that keep Docker from getting the stack.
+/// Returns the number of errors that keep Docker from getting the stack. The spec does not depend on the name of
+/// an image that Compose builds, so the lack of one does not count.
 std::size_t count_refusals(const SpecParts& parts, const model::InputFiles& inputs);
-
-/// Returns the services that Compose builds, and that have no image.
-std::vector<std::string> find_unnamed_builds(const SpecParts& parts, const model::InputFiles& inputs);
 
 /// Returns one zone of example nodes on which the services of the spec can run.
 NodesText fitting_nodes(SpecParts parts, const model::InputFiles& inputs);

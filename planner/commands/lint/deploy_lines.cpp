@@ -125,7 +125,7 @@ class LineFinder {
 
  private:
   model::Variables values_in(const std::string& env_file) const {
-    model::EnvValues values;
+    text::VariableScope values;
     if (read_) compose::add_variables(read_(env_file).text.value_or(""), values);
     return std::move(values.known);
   }

@@ -11,6 +11,7 @@
 #include "planner/base/docker/names.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/commands/lint/agreed_lines.hpp"
+#include "planner/commands/lint/followed_files.hpp"
 #include "planner/commands/lint/found_files.hpp"
 #include "planner/commands/lint/incomplete_files.hpp"
 #include "planner/commands/lint/parts_of_stack.hpp"
@@ -93,6 +94,12 @@ class StackFinder {
           "{} deploys files that its text does not show, or that do not exist. Check that the list of stacks has them.",
           unread->place()));
     add_deployed(lines_);
+    // A spec converts these files with their project, so they are neither stacks nor left out.
+    const std::set<std::string> followed =
+        repository_.for_spec ? followed_files(repository_.yaml_files) : std::set<std::string>();
+    std::erase_if(candidates_, [&](const StackCandidate& each) {
+      return followed.contains(each.path) && !deployed_.contains(each.path);
+    });
     mark_files_for_swarm();
     mark_trees_for_compose();
     for (const Variants& group : group_variants(candidates_)) choose_from(group);
@@ -105,7 +112,8 @@ class StackFinder {
     add_second_stacks();
     std::ranges::sort(found_.stacks, {}, &StackFiles::stack);
     for (auto& [why, files] : found_.skipped)
-      std::erase_if(files, [&](const std::string& file) { return deployed_.contains(file); });
+      std::erase_if(files,
+                    [&](const std::string& file) { return deployed_.contains(file) || followed.contains(file); });
     std::erase_if(found_.skipped, [](const auto& reason) { return reason.second.empty(); });
     found_.has_skipped_services = !found_.skipped.empty();
     return std::move(found_);

@@ -178,9 +178,11 @@ void keep_to_one_stack(const rules::Facts& facts, std::vector<text::Finding>& fi
   };
   std::set<std::string> kept_files, other_files, other_services;
   std::set<text::SourceRange> other_keys;
-  for (const model::StackSource& stack : cluster.stacks)
-    for (const std::string& file : model::files_of(cluster, stack))
-      (is_kept(stack.prefix) ? kept_files : other_files).insert(file);
+  for (const model::StackSource& stack : cluster.stacks) {
+    std::set<std::string>& files = is_kept(stack.prefix) ? kept_files : other_files;
+    for (const std::string& file : model::files_of(cluster, stack)) files.insert(file);
+    for (const std::size_t file : stack.followed_files) files.insert(cluster.compose_source.files[file + 1]);
+  }
   for (const model::ComposeFile& file : cluster.compose)
     if (!is_kept(cluster.stacks[file.stack].prefix)) other_keys.insert(file.where);
   for (std::size_t i = 0; i < cluster.roles.size(); ++i)

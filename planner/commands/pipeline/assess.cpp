@@ -81,8 +81,11 @@ void add_labels_to_be_set(const model::PlaceLabels& places, live::Dump& dump) {
 /// Facts::stack_texts.
 std::vector<std::string> texts_of_stacks(const model::Cluster& cluster) {
   std::vector<std::string> texts(cluster.compose_source.files.size());
-  for (const model::StackSource& stack : cluster.stacks)
+  for (const model::StackSource& stack : cluster.stacks) {
     for (std::size_t i = 0; i < stack.files.size(); ++i) texts[stack.files[i] + 1] = stack.input->texts[i];
+    for (std::size_t i = 0; i < stack.followed_files.size(); ++i)
+      texts[stack.followed_files[i] + 1] = stack.input->followed_texts[i];
+  }
   return texts;
 }
 
@@ -183,6 +186,7 @@ Opened open_layout(std::string_view text, std::string_view file, const model::In
 
 std::vector<text::Finding> errors_for_deploy(const model::Cluster& cluster, std::vector<text::Finding> compose) {
   std::ranges::copy(cluster.compose_source.absent_env_files, std::back_inserter(compose));
+  std::ranges::copy(cluster.compose_source.unnamed_builds, std::back_inserter(compose));
   return compose;
 }
 
@@ -277,7 +281,8 @@ void advise_on_all_quorums(rules::Facts& facts) {
   for (std::size_t i = 0; i < facts.application.parts.size(); ++i) {
     const application::Part& part = facts.application.parts[i];
     if (part.kind != application::PartKind::quorum || part.members.needs < 2) continue;
-    const distribution::QuorumCandidates room = distribution::candidates_of_quorum(cluster, nodes, facts.application, part);
+    const distribution::QuorumCandidates room =
+        distribution::candidates_of_quorum(cluster, nodes, facts.application, part);
     if (auto found = distribution::advise_on_quorum(cluster, facts.application, facts.verdict, part, room))
       facts.advice.quorums.emplace(i, std::move(found->advice));
   }
@@ -393,8 +398,9 @@ Assessed assess(Opened opened, std::string_view file, const model::InputFiles& i
     if (facts.cluster.stacks.size() > 1) rules::drop_copies(*findings);
     layout::name_bases(facts.cluster.bases, *findings);
   }
+  for (auto& [stack, findings] : found.refused_by_stack) layout::name_bases(facts.cluster.bases, findings);
   report.findings = std::move(found.kept);
-  return {std::move(report), {}, std::move(found.refused), std::move(found.allowed)};
+  return {std::move(report), {}, std::move(found.refused), std::move(found.allowed), std::move(found.refused_by_stack)};
 }
 
 }  // namespace planner::pipeline

@@ -14,6 +14,7 @@
 //     judge_availability   the minutes a year that the application is down, now and with those fixes
 //   7 check_stacks     each stack → findings of the rules on files
 //   8 add_findings     facts → findings of the rules on the whole Swarm
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -72,7 +73,8 @@ Opened open_dump(live::Dump dump, const model::InputFiles& inputs);
 /// Stage 2 of a spec.
 Opened open_services(model::Cluster cluster, std::string_view file, const model::InputFiles& inputs);
 
-/// Returns why the stack files of a plan cannot be written: the errors of `compose`, and env files that are absent.
+/// Returns why the stack files of a plan cannot be written: the errors of `compose`, env files that are absent, and
+/// images that have no name.
 std::vector<text::Finding> errors_for_deploy(const model::Cluster& cluster, std::vector<text::Finding> compose);
 
 /// Stage 3. Below Depth::findings, it leaves out links and latency.
@@ -88,10 +90,11 @@ void judge_fitting(rules::Facts& facts);
 void advise_on_all_quorums(rules::Facts& facts);
 
 struct Assessed {
-  std::optional<report::Report> report;  // nullopt if the spec is invalid
-  std::vector<text::Finding> errors;     // why it is invalid
-  std::vector<text::Finding> compose;    // errors in the compose files; the report then has no stack
+  std::optional<report::Report> report;      // nullopt if the spec is invalid
+  std::vector<text::Finding> errors;         // why it is invalid
+  std::vector<text::Finding> compose;        // errors in the compose files; the report then has no stack
   std::vector<rules::Allowed> allowed = {};  // findings that comments silence
+  std::map<std::string, std::vector<text::Finding>> refused_by_stack = {};  // as in StackFindings
 };
 
 /// Runs all requested stages.

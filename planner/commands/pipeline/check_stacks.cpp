@@ -66,6 +66,23 @@ rules::Checked run_on_written_file(const rules::FileAndLayout& in, const Ask& as
   return checked;
 }
 
+/// Only the converted stack has the services of the files that `include` and `extends` name.
+void add_findings_in_followed_files(const rules::Facts& facts, const ConvertedFile& converted,
+                                    const rules::FileAndLayout& in, const Ask& ask, rules::Checked& checked) {
+  const std::vector<model::ComposeFile>& files = facts.cluster.compose;
+  if (files.back().named_by == model::ComposeFile::NamedBy::user) return;
+  std::vector<text::Finding> findings;
+  for (text::Finding& finding :
+       check_written_file({converted.file, nullptr, in.layout, {&converted.file, 1}, in.swarm_judged}, ask).findings) {
+    if (finding.where.file <= 0 || files[at(finding.where.file - 1)].named_by == model::ComposeFile::NamedBy::user)
+      continue;
+    finding.file = facts.cluster.compose_source.files[at(finding.where.file)];
+    findings.push_back(std::move(finding));
+  }
+  apply_comments(facts, findings, checked.allowed);
+  move_all(std::move(findings), checked.findings);
+}
+
 /// The user's files have their own positions and comments.
 rules::Checked check_written_stack(const rules::Facts& facts, const SingleStack& stack, const rules::FileAndLayout& in,
                                    const Ask& ask) {
@@ -73,6 +90,7 @@ rules::Checked check_written_stack(const rules::Facts& facts, const SingleStack&
   rules::Checked checked = check_written_file(in, ask);
   move_all(stack.findings, checked.findings);
   name_origins(checked.findings, model::files_of(facts.cluster, *stack.source));
+  if (stack.converted) add_findings_in_followed_files(facts, *stack.converted, in, ask, checked);
   return checked;
 }
 
@@ -94,7 +112,7 @@ rules::Checked check_planned_stack(const rules::Facts& facts, const SingleStack&
   for (text::Finding& finding : findings)
     if (finding.file == in.stack.file)
       finding.file = finding.where.file <= 0 ? facts.file : source.files[at(finding.where.file)];
-  for (const std::size_t file : stack.source->files) {
+  for (const std::size_t file : stack.source->all_files()) {
     const stackfile::StackFile comments{.file = source.files[file + 1], .allowances = source.allowances[file + 1]};
     const rules::FileAndLayout alone{comments, nullptr, in.layout, {&comments, 1}};
     move_all(rules::run_rules({.files = {&alone, 1}}, filter), findings);
@@ -152,7 +170,8 @@ std::vector<SingleStack> borrow_whole_tree(rules::Facts& facts, const model::Fil
                                            model::StackSource& source) {
   const model::Cluster& cluster = facts.cluster;
   std::vector<SingleStack> stacks;
-  if (!cluster.stacks.empty()) source.files = cluster.stacks.front().files;
+  source.name = cluster.name;
+  if (!cluster.stacks.empty()) source.files = cluster.stacks.front().all_files();
   if (cluster.control == model::Control::centralized &&
       !std::ranges::all_of(cluster.services, &model::Service::placeholder))
     stacks.push_back({&source, take_planned_file(facts, size_of), {}, true});
@@ -198,6 +217,7 @@ void check_stack(const rules::Facts& facts, const SingleStack& stack, const rule
                                                     : check_planned_stack(facts, stack, in, ask);
   for (text::Finding& finding : checked.findings) {
     const bool refused = is_refusal(finding, *stack.source);
+    if (refused && !stack.source->as_written) found.refused_by_stack[stack.source->name].push_back(finding);
     if (!refused) use_names_in_swarm(stack, {&finding, 1});
     (refused ? found.refused : found.kept).push_back(std::move(finding));
   }
@@ -279,7 +299,12 @@ StackFindings check_stacks(rules::Facts& facts, std::vector<SingleStack> stacks,
   std::set<std::string> explained;
   for (const text::Finding& finding : found.refused) explained.insert(text::path_from("", finding.file));
   for (const text::Finding& error : facts.compose_errors)
-    if (error.rule != "invalid-compose" || !explained.contains(error.file)) found.refused.push_back(error);
+    if (error.rule != "invalid-compose" || error.names_cause || !explained.contains(error.file))
+      found.refused.push_back(error);
+  for (text::Finding build : facts.cluster.compose_source.unnamed_builds) {
+    build.rule = "image-missing";
+    if (ask.depth >= Depth::findings) found.kept.push_back(std::move(build));
+  }
   return found;
 }
 

@@ -2,6 +2,7 @@
 // the plan writes it, or as it runs.
 #pragma once
 
+#include <map>
 #include <vector>
 
 #include "planner/commands/pipeline/assess.hpp"
@@ -16,6 +17,8 @@ struct StackFindings {
   std::vector<text::Finding> refused = {};
   std::vector<text::Finding> kept = {};
   std::vector<rules::Allowed> allowed = {};
+  /// The errors for which Docker would refuse a file of the plan are also here, by the name of the stack.
+  std::map<std::string, std::vector<text::Finding>> refused_by_stack = {};
 };
 
 /// Returns the declared quorums, with the services of `stack` under their keys.

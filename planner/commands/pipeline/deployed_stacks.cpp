@@ -109,7 +109,7 @@ deployment::DeployRecord record_deploy(const report::Report& report, const model
   for (const std::string& base : cluster.bases) add_source(read, base, record.specs);
   for (const model::StackSource& source : deployment::stacks_in_order(cluster)) {
     RecordedStack& stack = record.stacks.emplace_back(RecordedStack{source.name, source.as_written});
-    for (const std::size_t file : source.files) add_source(read, cluster.compose[file].name, stack.sources);
+    for (const std::size_t file : source.all_files()) add_source(read, cluster.compose[file].name, stack.sources);
     if (source.input) record_other_input(*source.input, stack);
     if (source.as_written) {
       record_own_files(cluster, source, stack);

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "planner/commands/pipeline/merge_stacks.hpp"
-#include "planner/output/deployment/open_stack.hpp"
+#include "planner/output/deployment/stack_settings.hpp"
 
 namespace planner::pipeline {
 namespace {
@@ -15,36 +15,25 @@ namespace {
 /// Looks up the variables of one setting.
 struct SettingFiller {
   const deployment::StackSetting& setting;
-  const model::StackInput& input;
+  const text::VariableScope& scope;
   UnsetVariables& unset;
   bool leaves_unset = false;
-  const model::Variables& values = deployment::values_of(input);
+  const model::Variables& values = scope.known;
 
-  /// Returns the parts of the setting without stand-ins, or nullopt if there is nothing to fill in.
+  /// Returns nullopt if there is nothing to fill in.
   std::optional<docker::Template> parts_to_fill() const {
     const std::string& text = setting.value->text;
+    const std::shared_ptr<const text::OpenText>& open = setting.value->open;
     if (setting.is_in_environment() && text.find_first_of("=$") == std::string::npos) {
       if (values.contains(text)) return docker::Template{{text + "=", {}, {}, {}}, {{}, text, {}, {}}};
-      unset.add_optional(input, text, setting);
+      unset.add_optional(scope, text, setting);
     }
-    if (text.find('$') == std::string::npos) return std::nullopt;
-    const docker::Template written = deployment::parts_in(text);
-    if (!docker::holds_variable(written)) return std::nullopt;
-    docker::Template parts;
-    for (const docker::TemplatePart& part : written) {
-      const auto stand_in = input.outside.stand_ins.find(part.name);
-      const docker::Template meant =
-          stand_in == input.outside.stand_ins.end() ? docker::Template{part} : meaning_of(stand_in->second);
-      parts.insert(parts.end(), meant.begin(), meant.end());
-    }
-    return parts;
-  }
-
-  docker::Template meaning_of(const model::StandIn& stand_in) const {
-    docker::Template parts = deployment::parts_in(stand_in.text);
-    if (leaves_unset || docker::evaluate(parts, values).is_complete()) return parts;
-    unset.add_line(stand_in.variable, stand_in.origin);
-    return {};
+    if (!open && text.find('$') == std::string::npos) return std::nullopt;
+    docker::Template parts = docker::parts_in(text);
+    if (!open && !docker::holds_variable(parts)) return std::nullopt;
+    if (!open || open->variable.empty() || leaves_unset || docker::evaluate(parts, values).is_complete()) return parts;
+    unset.add_line(open->variable, open->origin);
+    return docker::Template{{.text = open->variable + "="}};
   }
 
   /// Reports the variables without a value on which the result depends.
@@ -55,9 +44,10 @@ struct SettingFiller {
       const bool is_set = value != values.end();
       const bool counts = is_set && !(part.operation.starts_with(':') && value->second.empty());
       const bool is_required = part.operation.empty() || part.operation.ends_with('?');
-      const bool may_stay = leaves_unset && !is_set && !input.unresolved.contains(part.name);
-      if (is_required && !counts && !may_stay) unset.add_required(input, part.name, docker::print_template(part.word));
-      if (!is_required && !is_set) unset.add_optional(input, part.name, setting);
+      const bool may_stay = leaves_unset && !is_set && !scope.unresolved.contains(part.name);
+      if (is_required && !counts && !may_stay) unset.add_required(scope, part.name, docker::print_template(part.word));
+      if ((!is_required && !is_set) || scope.provisional.contains(part.name))
+        unset.add_optional(scope, part.name, setting);
       if (!is_required && counts == part.operation.ends_with('+')) note_unset(part.word);
     }
   }
@@ -72,7 +62,7 @@ struct SettingFiller {
 }  // namespace
 
 void fill_for_swarm(const deployment::StackSetting& setting, const model::StackInput& input, UnsetVariables& unset) {
-  const SettingFiller filler{setting, input, unset};
+  const SettingFiller filler{setting, setting.scope(input), unset};
   const std::optional<docker::Template> parts = filler.parts_to_fill();
   if (!parts) return;
   filler.note_unset(*parts);
@@ -81,8 +71,19 @@ void fill_for_swarm(const deployment::StackSetting& setting, const model::StackI
   set_interpolated(*setting.value, docker::escape_dollars(deployment::escaped_for_swarm(setting, filled)), setting.key);
 }
 
+std::string filled_content(const text::OpenText& content, const std::string& section, UnsetVariables& unset) {
+  const deployment::StackSetting setting{.path = section};
+  SettingFiller{setting, *content.scope, unset}.note_unset(content.parts);
+  std::string filled = docker::evaluate(content.parts, content.scope->known).text;
+  if (content.parts.size() > 1 && filled.size() > docker::kLongestValue)
+    unset.add_error(
+        fmt::format("a content with variables under {} would be longer than {} bytes", section, docker::kLongestValue),
+        "move the content into a file");
+  return filled;
+}
+
 void fill_for_hosts(const deployment::StackSetting& setting, const model::StackInput& input, UnsetVariables& unset) {
-  const SettingFiller filler{setting, input, unset, true};
+  const SettingFiller filler{setting, setting.scope(input), unset, true};
   const std::optional<docker::Template> parts = filler.parts_to_fill();
   if (!parts) return;
   filler.note_unset(*parts);

@@ -7,6 +7,9 @@ namespace planner::pipeline {
 /// No variable remains, and the text is escaped for Docker and Swarm.
 void fill_for_swarm(const deployment::StackSetting& setting, const model::StackInput& input, UnsetVariables& unset);
 
+/// Returns the `content` of an object in this top-level section. Docker never reads it, so nothing is escaped.
+std::string filled_content(const text::OpenText& content, const std::string& section, UnsetVariables& unset);
+
 /// The variables without a value remain for Compose.
 void fill_for_hosts(const deployment::StackSetting& setting, const model::StackInput& input, UnsetVariables& unset);
 

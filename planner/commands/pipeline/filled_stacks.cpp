@@ -5,20 +5,20 @@
 #include <algorithm>
 #include <utility>
 
-#include "planner/base/docker/escapes.hpp"
 #include "planner/base/docker/substitute.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/commands/pipeline/fill_objects.hpp"
 #include "planner/commands/pipeline/fill_settings.hpp"
 #include "planner/commands/pipeline/merge_stacks.hpp"
 #include "planner/input/compose/given_variables.hpp"
 #include "planner/input/intake/file_kind.hpp"
 #include "planner/output/deployment/listed_stacks.hpp"
-#include "planner/output/deployment/open_stack.hpp"
 #include "planner/output/deployment/service_files.hpp"
+#include "planner/output/deployment/stack_settings.hpp"
 #include "planner/output/languages/yaml_file.hpp"
 
 namespace planner::pipeline {
@@ -37,37 +37,30 @@ void begin_paths_outside(const std::string& folder, const std::vector<deployment
   }
 }
 
-void name_secrets_after_content(const std::string& stack, const model::StackInput& input, yaml::YamlValue& tree) {
-  for (const auto& [key, digest] : input.outside.secret_digests) {
-    yaml::YamlValue& secret = yaml::mapping_in(yaml::mapping_in(tree, "secrets"), key);
-    const yaml::YamlValue* name = secret.get("name");
-    const std::string plain = name != nullptr ? name->text : fmt::format("{}_{}", stack, key);
-    yaml::set(secret, "name", yaml::new_text(docker::name_with_digest(plain, digest)));
-  }
-}
-
 /// The conversion has already taken the defaults of the variables that decide it.
 void note_fixed_defaults(const rules::Facts& facts, const model::StackInput& input, UnsetVariables& unset) {
   for (const model::FixedVariable& variable : input.outside.fixed) {
-    if (deployment::values_of(input).contains(variable.name)) continue;
+    const text::VariableScope& scope = *variable.scope;
+    if (scope.known.contains(variable.name) && !scope.provisional.contains(variable.name)) continue;
     bool is_of_service = false;
     for (const model::Service& service : facts.stack.services) {
       const std::string start = fmt::format("services.{}.", service.declared_name());
       if (!variable.path.starts_with(start)) continue;
       const std::string below = variable.path.substr(start.size());
       const std::size_t end = below.find('.', below.starts_with("deploy.") ? below.find('.') + 1 : 0);
-      unset.add_optional(input, variable.name, {.service = service.name, .path = below.substr(0, end)});
+      unset.add_optional(scope, variable.name, {.service = service.name, .path = below.substr(0, end)});
       is_of_service = true;
     }
-    if (!is_of_service) unset.add_optional(input, variable.name, {.path = variable.path});
+    if (!is_of_service) unset.add_optional(scope, variable.name, {.path = variable.path});
   }
 }
 
 /// The facts are those of one stack.
-void fill_converted(const rules::Facts& facts, UnsetVariables& unset, FilledStack& stack) {
+void fill_converted(const rules::Facts& facts, Reader reader, UnsetVariables& unset, FilledStack& stack) {
   const model::StackInput& input = deployment::input_of(facts.cluster);
-  yaml::YamlValue tree = deployment::stack_with_variables(facts).tree;
-  const std::vector<deployment::StackSetting> settings = deployment::settings_of(tree);
+  yaml::YamlValue tree = facts.stack.tree;
+  define_inline_objects(input, reader, unset, tree, stack);
+  const std::vector<deployment::StackSetting> settings = deployment::open_settings(tree);
   for (const deployment::StackSetting& setting : settings) {
     fill_for_swarm(setting, input, unset);
     if (!setting.is_in_environment()) continue;
@@ -76,7 +69,7 @@ void fill_converted(const rules::Facts& facts, UnsetVariables& unset, FilledStac
   }
   note_fixed_defaults(facts, input, unset);
   begin_paths_outside(text::folder_of(facts.file), settings);
-  name_secrets_after_content(stack.name, input, tree);
+  name_objects(input, tree, stack);
   stack.text = yaml_document(tree).text();
   stack.read = stackfile::read_stack(std::move(tree), facts.file);
   stack.read->services_table = stack.services_table;
@@ -101,23 +94,22 @@ void check_variables(const deployment::StackSetting& setting, const model::Stack
       setting.is_in_environment() && text.size() <= name.size() + 1)
     names.push_back(name);
   for (const std::string& name : names) {
-    const bool is_set = deployment::values_of(input).contains(name);
+    const bool is_set = input.scope->known.contains(name);
     if (is_set && !shell.contains(name) && steers_docker(name))
       unset.add_error(fmt::format("the variable {} is not taken from an env file, because it also configures the "
                                   "Docker client",
                                   name),
                       "rename the variable");
     else if (!is_set && std::ranges::count(required, name) > 0)
-      unset.add_required(input, name);
+      unset.add_required(*input.scope, name);
     else if (!is_set)
-      unset.add_optional(input, name, setting);
+      unset.add_optional(*input.scope, name, setting);
   }
 }
 
 void check_env_file(const deployment::StackSetting& setting, const model::StackInput& input, const std::string& folder,
                     const model::FileLookup& read, UnsetVariables& unset) {
-  const std::optional<docker::Substituted> filled =
-      docker::substitute(setting.value->text, deployment::values_of(input));
+  const std::optional<docker::Substituted> filled = docker::substitute(setting.value->text, input.scope->known);
   if (!filled || !filled->unset.empty()) return;
   const std::string path = text::path_from(folder, docker::literal_of(filled->text));
   if (read(path).absent)
@@ -127,22 +119,23 @@ void check_env_file(const deployment::StackSetting& setting, const model::StackI
 
 void fill_as_written(const model::StackInput& input, const model::FileLookup& read, const model::Variables& shell,
                      UnsetVariables& unset, FilledStack& stack) {
-  for (const auto& [name, value] : deployment::values_of(input))
+  for (const auto& [name, value] : input.scope->known)
     if ((!shell.contains(name) || shell.at(name) != value) && !steers_docker(name))
       stack.variables.emplace(name, value);
   text::Sources texts;
   for (std::size_t i = 0; i < stack.files.size(); ++i) texts[stack.files[i]] = input.texts[i];
   std::optional<stackfile::StackFile> merged = merge_stacks(texts, stack.files, std::nullopt).stack;
   if (!merged) return;
-  for (const deployment::StackSetting& setting : deployment::settings_of(merged->root)) {
+  for (const deployment::StackSetting& setting : deployment::open_settings(merged->root)) {
     check_variables(setting, input, shell, unset);
     if (setting.path == "env_file") check_env_file(setting, input, text::folder_of(stack.files.front()), read, unset);
   }
-  stack.read = with_values(std::move(*merged), deployment::values_of(input)).stack;
+  stack.read = with_values(std::move(*merged), input.scope->known).stack;
 }
 
-FilledStack filled_stack(const report::Report& report, const model::StackSource& source, const model::FileLookup& read,
-                         const model::Variables& shell) {
+FilledStack filled_stack(const Assessed& assessed, const model::StackSource& source, const model::FileLookup& read,
+                         const model::Variables& shell, Reader reader) {
+  const report::Report& report = assessed.report.value();
   const model::Cluster& cluster = report.facts.cluster;
   FilledStack stack{.name = source.name, .as_written = source.as_written, .services_table = source.services_table()};
   const auto in_spec = std::ranges::find(cluster.stacks, source.name, &model::StackSource::name);
@@ -150,6 +143,9 @@ FilledStack filled_stack(const report::Report& report, const model::StackSource&
   if (source.as_written)
     for (const std::size_t file : source.files) stack.files.push_back(cluster.compose_source.files[file + 1]);
   if (source.input) stack.errors = source.input->errors;
+  if (const auto refused = assessed.refused_by_stack.find(source.name);
+      stack.errors.empty() && refused != assessed.refused_by_stack.end())
+    stack.errors = refused->second;
   stack.is_invalid = !stack.errors.empty();
   if (stack.is_invalid) return stack;
 
@@ -157,39 +153,37 @@ FilledStack filled_stack(const report::Report& report, const model::StackSource&
   if (source.as_written)
     fill_as_written(*source.input, read, shell, unset, stack);
   else if (source.content)
-    fill_converted(deployment::report_on_stack(report, source).facts, unset, stack);
+    fill_converted(deployment::report_on_stack(report, source).facts, reader, unset, stack);
   else
-    fill_converted(report.facts, unset, stack);
+    fill_converted(report.facts, reader, unset, stack);
   unset.finish(stack);
   return stack;
 }
 
 }  // namespace
 
-Assessed assess_for_values(std::string_view text, std::string_view file, model::InputFiles inputs) {
+Assessed assess_for_values(std::string_view text, std::string_view file, const model::InputFiles& inputs) {
   if (std::optional<text::Finding> refused = intake::refuse_kind(text, file, intake::Wanted::spec, "deploy"))
     return {std::nullopt, {std::move(*refused)}, {}};
-  inputs.for_deploy = true;
-  return assess(text, file, inputs, {.depth = Depth::stack, .file_rules = FileRules::none});
+  return assess(text, file, inputs, {.depth = Depth::stack});
 }
 
-std::vector<FilledStack> filled_stacks(const report::Report& report, const model::FileLookup& read,
-                                       const model::Variables& shell) {
+std::vector<FilledStack> filled_stacks(const Assessed& assessed, const model::FileLookup& read,
+                                       const model::Variables& shell, Reader reader) {
   std::vector<FilledStack> stacks;
-  for (const model::StackSource& source : deployment::stacks_in_order(report.facts.cluster))
-    stacks.push_back(filled_stack(report, source, read, shell));
+  for (const model::StackSource& source : deployment::stacks_in_order(assessed.report.value().facts.cluster))
+    stacks.push_back(filled_stack(assessed, source, read, shell, reader));
   return stacks;
 }
 
 FilledStack filled_files(const std::string& name, const model::InputFiles& inputs, const model::Variables& shell) {
   FilledStack stack{.name = name, .as_written = true};
   model::StackInput input;
-  model::EnvValues values{inputs.variables.value_or(shell)};
+  text::VariableScope values{inputs.variables.value_or(shell)};
   if (inputs.lacks_values)
     for (const model::GivenEnvFile& file : inputs.env_files)
       compose::add_variables(file.text, values, shell, file.name);
-  input.variables = std::move(values.known);
-  input.unresolved = std::move(values.unresolved);
+  input.scope = std::make_shared<const text::VariableScope>(std::move(values));
   for (const model::GivenStack& file : inputs.stacks) {
     stack.files.push_back(file.name);
     input.texts.push_back(file.text);
@@ -210,9 +204,9 @@ FilledStack filled_host_file(const report::Report& report, bool of_edges) {
   deployment::HostFile file = of_edges ? deployment::open_edge_file(report) : deployment::open_compose_file(report);
   UnsetVariables unset(report.facts, cluster.where);
   model::VariableNames in_ports;
-  for (const deployment::StackSetting& setting : deployment::settings_of(file.tree)) {
+  for (const deployment::StackSetting& setting : deployment::open_settings(file.tree)) {
     fill_for_hosts(setting, deployment::input_of(cluster, setting.service), unset);
-    if (setting.path == "ports") in_ports.merge(docker::names_in(deployment::parts_in(setting.value->text)));
+    if (setting.path == "ports") in_ports.merge(docker::names_in(docker::parts_in(setting.value->text)));
   }
   // services.sh stops if the .env of the hosts sets one of these, because the plan would not know the port.
   for (const std::string& name : in_ports) file.head.push_back("Unset variable of a port: " + name);

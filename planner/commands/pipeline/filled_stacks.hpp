@@ -1,5 +1,6 @@
 #pragma once
 // The stacks of a spec with all their values, as a deploy gives them to Docker. They exist only in memory.
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -21,6 +22,17 @@ struct DefaultInUse {
   std::string setting;  // the path below the service: "image", "environment.DB_HOST", "ports", "deploy.replicas"
 };
 
+/// A secret or config with `content` or `environment`.
+struct FilledObject {
+  std::string kind, key, variable;  // as in model::InlineObject
+  std::string name = {};            // in the Swarm
+  /// It is absent if the object stays external under its plain name.
+  std::optional<std::string> content = {};
+};
+
+/// Says what gets a filled stack. Only swarmplan deploy can create a secret or config that has no file.
+enum class Reader : std::uint8_t { deploy, docker };
+
 struct FilledStack {
   std::string name;
   /// If true, `files` go to Docker as they are. `text` is its standard input.
@@ -38,16 +50,17 @@ struct FilledStack {
   std::vector<text::Finding> errors = {};
   bool is_invalid = false;  // The errors are those of its files, and not of a missing value.
   std::vector<DefaultInUse> defaults = {};
+  std::vector<FilledObject> inline_objects = {};
   /// The stack as swarmplan reads it, unless its files have errors.
   std::optional<stackfile::StackFile> read = {};
 };
 
 /// Runs as many stages as the next functions need. `inputs.variables` has the values of the shell and of --env-file.
-Assessed assess_for_values(std::string_view text, std::string_view file, model::InputFiles inputs);
+Assessed assess_for_values(std::string_view text, std::string_view file, const model::InputFiles& inputs);
 
 /// Returns the stacks of a Swarm in the order of their deploys.
-std::vector<FilledStack> filled_stacks(const report::Report& report, const model::FileLookup& read,
-                                       const model::Variables& shell);
+std::vector<FilledStack> filled_stacks(const Assessed& assessed, const model::FileLookup& read,
+                                       const model::Variables& shell, Reader reader);
 
 /// Returns a stack that is deployed as written and without a spec. `inputs.stacks` has its files.
 FilledStack filled_files(const std::string& name, const model::InputFiles& inputs, const model::Variables& shell);

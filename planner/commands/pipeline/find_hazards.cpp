@@ -74,8 +74,10 @@ std::vector<model::Hazard> hazards_in_files(const model::Cluster& cluster, const
     judged.rooms.resize(single.file.services.size());
     judged.stack.mtu = stack.mtu;
     const rules::FileAndLayout input{single.file, stack.mtu ? &judged : nullptr, layout, {&single.file, 1}};
-    std::vector<text::Finding> findings =
-        single.source->as_written ? rules::run_rules({.files = {&input, 1}}, is_about_written_keys) : single.findings;
+    std::vector<text::Finding> findings = single.converted ? single.converted->findings
+                                          : single.source->as_written
+                                              ? rules::run_rules({.files = {&input, 1}}, is_about_written_keys)
+                                              : single.findings;
     std::erase_if(findings,
                   [](const text::Finding& each) { return !rules::informs_evaluator(*rules::find_rule(each.rule)); });
     use_names_in_swarm(single, findings);
@@ -111,9 +113,8 @@ void add_unset_variables(const yaml::YamlValue& tree, const std::string& stack, 
   for (const yaml::YamlField& section : tree.entries)
     if (!section.key.starts_with("x-")) add_required_variables(section.value, names);
   // The rules get a password as a variable even if it has a value.
-  if (const model::StackSource* source = model::find_stack(cluster, stack);
-      source && source->input && source->input->variables)
-    std::erase_if(names, [&](const std::string& name) { return source->input->variables->contains(name); });
+  if (const model::StackSource* source = model::find_stack(cluster, stack); source && source->input)
+    std::erase_if(names, [&](const std::string& name) { return source->input->scope->known.contains(name); });
   if (names.empty()) return;
   cluster.hazards.push_back({.service = "",
                              .harm = model::Harm::start,
@@ -159,7 +160,9 @@ void find_hazards(model::Cluster& cluster, stackfile::Stack& stack, const std::v
   std::ranges::move(application::find_balancer_reach(cluster, stack).hazards, std::back_inserter(cluster.hazards));
 
   for (const SingleStack& single : singles)
-    if (!single.source->error) add_unset_variables(single.file.root, single.source->prefix, cluster);
+    if (!single.source->error)
+      add_unset_variables((single.converted ? single.converted->file : single.file).root, single.source->prefix,
+                          cluster);
   if (has_services && singles.empty() && !cluster.live) add_unset_variables(stack.tree, "", cluster);
 }
 

@@ -93,7 +93,8 @@ stackfile::StackReading merge_stack_of(const model::Cluster& cluster, const mode
   text::Sources sources;
   for (std::size_t i = 0; i < names.size(); ++i) sources.emplace(names[i], input.texts[i]);
   stackfile::StackReading reading =
-      merge_stacks(sources, names, input.variables, MergedBy::deploy, input.others_stay_open);
+      merge_stacks(sources, names, input.has_values ? std::optional(input.scope->known) : std::nullopt,
+                   MergedBy::deploy, input.others_stay_open);
   if (!reading.stack) return reading;
   stackfile::look_up_sizes(*reading.stack, inputs.size);
   reading.findings = stackfile::look_up_env_files(*reading.stack, inputs);

@@ -127,14 +127,9 @@ std::string narrow_to_one_stack(report::Report& report) {
   return chosen.refusal;
 }
 
-model::InputFiles for_deploy(model::InputFiles inputs) {
-  inputs.for_deploy = true;
-  return inputs;
-}
-
 /// The same files, by their paths from `folder`.
 model::InputFiles from_folder(const std::string& folder, const model::InputFiles& inputs) {
-  model::InputFiles inner = for_deploy(inputs);
+  model::InputFiles inner = inputs;
   if (inputs.read) inner.read = [&](const std::string& path) { return inputs.read(text::path_from(folder, path)); };
   if (inputs.size) inner.size = [&](const std::string& path) { return inputs.size(text::path_from(folder, path)); };
   return inner;
@@ -162,7 +157,7 @@ Planned plan(std::string_view text, std::string_view file, const model::InputFil
   const auto errors = [&] {
     return assessed.report ? errors_for_deploy(assessed.report->facts.cluster, assessed.compose) : assessed.errors;
   };
-  if (!folder.empty() && !errors().empty()) assessed = assess(text, file, for_deploy(inputs), ask);
+  if (!folder.empty() && !errors().empty()) assessed = assess(text, file, inputs, ask);
   if (!assessed.report || !errors().empty()) return {false, {}, errors(), {}};
   report::Report& report = *assessed.report;
   Planned planned{true, {}, {}, {}, relabel_words(report.facts), migration::chooses_roles(report.facts.cluster)};
@@ -208,7 +203,7 @@ Printed print(std::string_view text, std::string_view file, std::string_view nam
   const intake::Wanted wanted = command == "report" ? intake::Wanted::layout : intake::Wanted::spec;
   if (std::optional<text::Finding> refused = intake::refuse_kind(text, file, wanted, command))
     return {false, {}, {}, {std::move(*refused)}};
-  Opened opened = open_layout(text, file, command == "stack" ? for_deploy(inputs) : inputs);
+  Opened opened = open_layout(text, file, inputs);
   if (opened.dump && live::lacks_leader(*opened.dump))
     if (std::string steps = runbook::no_leader_report(*opened.dump, opened.errors, name, columns); !steps.empty())
       return {true, std::move(steps), {}, std::move(opened.errors)};

@@ -53,7 +53,7 @@ void add(std::vector<std::string>& sorted, const std::string& value) {
 void fill_services(drills::RehearsalPlan& plan, const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
   if (cluster.services.empty()) return;
-  plan.stack = deployment::emit_stack_yaml(report);
+  plan.stack = deployment::emit_judged_stack(report);
   const stackfile::Stack& stack = report.facts.stack;
   plan.secrets = deployment::expected_objects(stack.secrets, stack.definitions.secrets);
   plan.configs = deployment::expected_objects(stack.configs, stack.definitions.configs);

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "planner/base/docker/image_name.hpp"
+#include "planner/base/docker/template.hpp"
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/model/stack_order.hpp"
 #include "planner/base/text/path.hpp"
@@ -49,14 +50,14 @@ std::vector<drills::Deployment> deployments_of(const report::Report& report, con
     drills::Deployment& own = deployments.emplace_back();
     own.stack = stack->name == model::kUnknownStack ? unnamed_stack : stack->name;
     own.folder = text::folder_of(stack->as_written ? model::files_of(cluster, *stack).front() : report.facts.file);
-    for (const auto& [name, value] : stack->input ? *stack->input->variables : *inputs.variables)
+    for (const auto& [name, value] : stack->input ? stack->input->scope->known : *inputs.variables)
       own.environment.push_back(name + "=" + value);
     if (stack->as_written)
       std::ranges::transform(stack->input->texts, std::back_inserter(own.files), deployed_file);
     else if (stack->content)
-      own.files.push_back(deployed_file(deployment::emit_stack_yaml(deployment::report_on_stack(report, *stack))));
+      own.files.push_back(deployed_file(deployment::emit_judged_stack(deployment::report_on_stack(report, *stack))));
     else
-      own.files.push_back(deployed_file(deployment::emit_stack_yaml(report)));
+      own.files.push_back(deployed_file(deployment::emit_judged_stack(report)));
   }
   return deployments;
 }
@@ -71,6 +72,8 @@ struct Describer {
   void note(std::string sentence) const;
   void add_images() const;
   void add_copied() const;
+  std::string content_of(const char* kind, const std::string& name,
+                         const std::vector<yaml::YamlField>& definitions) const;
   void add_externals(const char* kind, const std::vector<std::string>& used,
                      const std::vector<yaml::YamlField>& definitions) const;
   void add_values(model::Asking option, const char* kind, const std::vector<std::string>& values) const;
@@ -117,6 +120,19 @@ void Describer::add_copied() const {
   application.copied.assign(paths.begin(), paths.end());
 }
 
+/// Returns the value of an object with `content` or `environment`. It is empty for any other object.
+std::string Describer::content_of(const char* kind, const std::string& name,
+                                  const std::vector<yaml::YamlField>& definitions) const {
+  for (const model::StackSource& stack : facts.cluster.stacks)
+    if (stack.input)
+      for (const model::InlineObject& object : stack.input->outside.inline_objects)
+        for (const yaml::YamlField& definition : definitions)
+          if (object.kind == kind && definition.value.where == object.definition.where &&
+              stackfile::read_object(definition).name == name)
+            return docker::evaluate(object.content->parts, object.content->scope->known).text;
+  return "";
+}
+
 /// A secret or config that a service uses and no file defines counts as external too.
 void Describer::add_externals(const char* kind, const std::vector<std::string>& used,
                               const std::vector<yaml::YamlField>& definitions) const {
@@ -130,7 +146,8 @@ void Describer::add_externals(const char* kind, const std::vector<std::string>& 
     if (is_network && std::ranges::find(kNetworksOfEngine, name) != kNetworksOfEngine.end()) continue;
     if (is_defined ? object.external : !is_network) names.insert(name);
   }
-  for (const std::string& name : names) application.externals.push_back({kind, name});
+  for (const std::string& name : names)
+    application.externals.push_back({kind, name, "", content_of(kind, name, definitions)});
 }
 
 void Describer::add_values(model::Asking option, const char* kind, const std::vector<std::string>& values) const {
@@ -154,7 +171,7 @@ void Describer::add_values(model::Asking option, const char* kind, const std::ve
   }
   std::vector<std::string> random;
   for (const drills::ExternalObject& object : application.externals)
-    if (object.kind == kind && object.file.empty()) random.push_back(object.name);
+    if (object.kind == kind && object.file.empty() && object.content.empty()) random.push_back(object.name);
   if (!random.empty())
     note(fmt::format("These external {0}s got a random value: {1}. --{0} NAME=FILE gives one its own.", kind,
                      text::enumerate(random)));
@@ -235,6 +252,10 @@ void describe_application(PlannedRehearsal& planned, const report::Report& repor
   rehearsed.memory = drills::memory_of_tasks(stack, planned.plan.engines.size());
 
   const Describer describer{planned, report.facts, inputs};
+  for (const model::StackSource& source : report.facts.cluster.stacks)
+    if (source.needs_conversion)
+      describer.refuse(fmt::format("Docker refuses {} as written. Run `swarmplan init`, and rehearse the spec",
+                                   text::enumerate(model::files_of(report.facts.cluster, source))));
   describer.note_assumptions();
   describer.add_images();
   describer.add_copied();

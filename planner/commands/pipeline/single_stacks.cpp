@@ -23,11 +23,25 @@ SingleStack planned_stack(const model::Cluster& cluster, const model::StackSourc
   return {&source, take_planned_file(facts, inputs.size), std::move(findings)};
 }
 
+SingleStack refused_stack(const model::Cluster& cluster, const model::StackSource& source,
+                          const model::InputFiles& inputs) {
+  SingleStack planned = planned_stack(cluster, source, inputs);
+  planned.file.planned = false;  // No spec can take a fix.
+  stackfile::StackReading own = merge_stack_of(cluster, source, inputs);
+  return {.source = &source,
+          .file = std::move(own.stack).value_or(stackfile::StackFile()),
+          .findings = std::move(own.findings),
+          .converted = ConvertedFile{std::move(planned.file), std::move(planned.findings)}};
+}
 }  // namespace
 
 std::vector<SingleStack> single_stacks(const model::Cluster& cluster, const model::InputFiles& inputs) {
   std::vector<SingleStack> stacks;
   for (const model::StackSource& source : cluster.stacks) {
+    if (source.needs_conversion) {
+      stacks.push_back(refused_stack(cluster, source, inputs));
+      continue;
+    }
     if (source.content) stacks.push_back(planned_stack(cluster, source, inputs));
     if (!source.as_written || (source.error && source.error->rule != "invalid-compose")) continue;
     if (stackfile::StackReading reading = merge_stack_of(cluster, source, inputs); reading.stack)

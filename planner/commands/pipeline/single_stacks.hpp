@@ -2,12 +2,19 @@
 // The verdict needs all stacks joined into one. Rules on the keys of a file need each stack by itself, as it is
 // deployed.
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "planner/output/report/story/report.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::pipeline {
+
+/// What the conversion makes of files that Docker refuses.
+struct ConvertedFile {
+  stackfile::StackFile file;
+  std::vector<text::Finding> findings;  // of the rules for which is_about_conversion holds
+};
 
 struct SingleStack {
   const model::StackSource* source = nullptr;
@@ -18,6 +25,8 @@ struct SingleStack {
   std::vector<text::Finding> findings;
   /// The file is Facts::stack itself, so its rules may see the whole cluster.
   bool is_whole_tree = false;
+  /// With StackSource::needs_conversion, `lint` is about `file`, and the verdict is about this.
+  std::optional<ConvertedFile> converted = {};
 };
 
 /// Returns the stacks whose files are deployed as written, and the other stacks of [stacks]. It leaves out those that

@@ -185,7 +185,8 @@ bool has_services(const std::string& name, const std::string& text) {
   const std::optional<yaml::YamlValue> root = yaml::read_yaml(text, name).root;
   if (!root) return text.starts_with("services:") || text.find("\nservices:") != std::string::npos;
   const yaml::YamlValue* services = root->get("services");
-  return services != nullptr && !services->entries.empty();
+  const yaml::YamlValue* included = root->get("include");
+  return (services != nullptr && !services->entries.empty()) || (included != nullptr && !included->items.empty());
 }
 
 PreparedRecipe prepare_recipe(const RecipeRequest& request) {

@@ -10,39 +10,29 @@
 #include "planner/base/text/wording.hpp"
 
 namespace planner::pipeline {
-namespace {
-
-/// Returns an empty text if all env files are there.
-std::string absent_env_file(const rules::Facts& facts, const model::StackInput& input) {
-  const auto file = std::ranges::find(input.env_files, true, &model::EnvSource::is_absent);
-  return file == input.env_files.end() ? "" : text::path_from(text::folder_of(facts.file), file->path);
-}
-
-}  // namespace
-
-bool UnsetVariables::is_unresolved(const model::StackInput& input, const std::string& name) {
-  const auto line = input.unresolved.find(name);
-  if (line == input.unresolved.end()) return false;
+bool UnsetVariables::is_unresolved(const text::VariableScope& scope, const std::string& name) {
+  const auto line = scope.unresolved.find(name);
+  if (line == scope.unresolved.end()) return false;
   add_line(name, line->second);
   return true;
 }
 
-void UnsetVariables::add_required(const model::StackInput& input, const std::string& name, const std::string& hint) {
-  if (is_unresolved(input, name)) return;
+void UnsetVariables::add_required(const text::VariableScope& scope, const std::string& name, const std::string& hint) {
+  if (is_unresolved(scope, name)) return;
   if (std::string& known = required_[name]; known.empty()) known = hint;
-  if (absent_file_.empty()) absent_file_ = absent_env_file(facts_, input);
+  if (absent_file_.empty()) absent_file_ = scope.absent_file;
 }
 
-void UnsetVariables::add_optional(const model::StackInput& input, const std::string& name,
+void UnsetVariables::add_optional(const text::VariableScope& scope, const std::string& name,
                                   const deployment::StackSetting& setting) {
-  if (is_unresolved(input, name) || !input.lacks_env_file) return;
+  if (is_unresolved(scope, name) || scope.absent_file.empty()) return;
   const bool is_entry = setting.is_in_environment() && setting.value != nullptr;
-  defaults_.push_back({name, absent_env_file(facts_, input), setting.service,
+  defaults_.push_back({name, scope.absent_file, setting.service,
                        is_entry ? "environment." + deployment::name_of_entry(setting.value->text) : setting.path});
 }
 
 // The name of the variable that the line uses may be a piece of a password.
-void UnsetVariables::add_line(const std::string& name, const model::UnresolvedLine& line) {
+void UnsetVariables::add_line(const std::string& name, const text::EnvFileLine& line) {
   add_error(fmt::format("line {} of {} gives {} a value with a variable that is not set", line.line, line.file, name),
             "set that variable. If the dollar sign is part of the value, put the value in single quotes. A database "
             "that was created without the quotes keeps the shorter password, so change it there first");

@@ -15,13 +15,13 @@ class UnsetVariables {
   UnsetVariables(const rules::Facts& facts, text::SourceRange where) : facts_(facts), where_(where) {}
 
   /// The setting cannot do without the variable. `hint` is the message that the file has for this case.
-  void add_required(const model::StackInput& input, const std::string& name, const std::string& hint = {});
+  void add_required(const text::VariableScope& scope, const std::string& name, const std::string& hint = {});
 
   /// The setting takes a default, or is left out.
-  void add_optional(const model::StackInput& input, const std::string& name, const deployment::StackSetting& setting);
+  void add_optional(const text::VariableScope& scope, const std::string& name, const deployment::StackSetting& setting);
 
   /// This line of an env file sets `name`, and uses a variable that has no value.
-  void add_line(const std::string& name, const model::UnresolvedLine& line);
+  void add_line(const std::string& name, const text::EnvFileLine& line);
 
   void add_error(std::string message, std::string help);
 
@@ -30,7 +30,7 @@ class UnsetVariables {
 
  private:
   /// Returns true, after an error, if an env file sets the variable to something that cannot be computed.
-  bool is_unresolved(const model::StackInput& input, const std::string& name);
+  bool is_unresolved(const text::VariableScope& scope, const std::string& name);
 
   const rules::Facts& facts_;
   text::SourceRange where_;

@@ -68,9 +68,9 @@ std::string why_not_fitting(const pipeline::PreparedRecipe& ordered) {
 
 /// Returns a variable that the recipe requires, and that the user neither sets nor uses, or an empty string.
 std::string new_variable(const file_edits::WrittenInput& input, const model::Service& old, std::string_view recipe) {
-  const std::optional<model::Variables>& variables = model::find_stack(input.cluster, old.stack)->input->variables;
+  const model::Variables& variables = model::find_stack(input.cluster, old.stack)->input->scope->known;
   for (const docker::TemplatePart& part : docker::parse_template(recipe).value_or(docker::Template())) {
-    if (!part.operation.ends_with('?') || (variables && variables->contains(part.name))) continue;
+    if (!part.operation.ends_with('?') || variables.contains(part.name)) continue;
     const auto names_it = [&](const std::string& text) {
       return text.find("${" + part.name) != std::string::npos || text.find("$" + part.name) != std::string::npos;
     };
@@ -87,7 +87,8 @@ std::vector<pipeline::PreparedRecipe> order_for_stack(const model::InputFiles& f
                                                       const std::vector<file_edits::AutoFix*>& auto_fixes) {
   NamedTexts texts, orders;
   for (const int file : input.files_of_stack(stack))
-    texts.emplace_back(input.cluster.compose_source.files[at(file)], input.facts.stack_texts[at(file)]);
+    if (input.cluster.compose[at(file - 1)].named_by == model::ComposeFile::NamedBy::user)
+      texts.emplace_back(input.cluster.compose_source.files[at(file)], input.facts.stack_texts[at(file)]);
   for (const file_edits::AutoFix* auto_fix : auto_fixes) {
     const advice::Replacement& replacement = auto_fix->change.recipes.front().replacement;
     orders.emplace_back(model::origin_of(input.cluster, input.cluster.services[replacement.service]).key,

@@ -26,7 +26,11 @@ std::string written_source(const WrittenInput& input, const model::Service& serv
 
 /// Docker resolves the relative paths in all files of a stack against the folder of the first file.
 std::string path_on_node(const WrittenInput& input, const model::Service& service, const ServiceMount& mount) {
-  std::string path = mount.written;
+  const int file = mount.mount->where.file;
+  const bool is_followed =
+      file > 0 && input.cluster.compose[at(file - 1)].named_by != model::ComposeFile::NamedBy::user;
+  // The paths of a followed file begin in a folder of its own, and the conversion has made them begin at the spec.
+  std::string path = is_followed ? *mount.mount->source : mount.written;
   for (const std::string_view start : {"${PWD}", "$PWD"})
     if (path == start || path.starts_with(std::string(start) + "/")) path.replace(0, start.size(), ".");
   if (path.empty() || path.find('$') != std::string::npos) path = *mount.mount->source;
@@ -34,8 +38,10 @@ std::string path_on_node(const WrittenInput& input, const model::Service& servic
       !path.empty() && text::is_ascii_alnum(path.front()) && path.find_first_of(":$") == std::string::npos;
   if (!path.starts_with('.') && !is_bare) return without_last_slash(path);
 
-  const std::vector<int> files = input.files_of_stack(service.stack);
-  const std::string first = files.empty() ? "" : input.cluster.compose_source.files[at(files.front())];
+  const model::StackSource* stack = model::find_stack(input.cluster, service.stack);
+  const std::string first = stack == nullptr || stack->files.empty()
+                                ? ""
+                                : input.cluster.compose_source.files[is_followed ? 0 : stack->files.front() + 1];
   path = without_last_slash(text::path_from(first.substr(0, first.rfind('/') + 1), path));
   if (path.empty() || path == ".") return ".";
   return path.starts_with('/') || path.starts_with("..") ? path : "./" + path;

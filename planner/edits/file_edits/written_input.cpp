@@ -43,8 +43,12 @@ std::vector<std::string> WrittenInput::keys_in_spec(const model::Service& servic
 
 std::vector<int> WrittenInput::files_of_stack(std::string_view stack) const {
   std::vector<int> files;
-  if (const model::StackSource* source = model::find_stack(cluster, stack); source && !facts.stack_texts.empty())
-    for (const std::size_t file : source->files) files.push_back(static_cast<int>(file) + 1);
+  const model::StackSource* source = model::find_stack(cluster, stack);
+  if (source == nullptr || facts.stack_texts.empty()) return files;
+  for (const std::size_t file : source->followed_files)  // The user's files override these.
+    if (cluster.compose[file].named_by == model::ComposeFile::NamedBy::include)
+      files.push_back(static_cast<int>(file) + 1);
+  for (const std::size_t file : source->files) files.push_back(static_cast<int>(file) + 1);
   return files;
 }
 

@@ -28,8 +28,7 @@ bool is_private_port(const OldSetting& setting, const model::Variables& variable
 
 std::string settle_private_ports(OldService& old, const model::StackSource* stack) {
   const model::Variables none;
-  const bool has_variables = stack != nullptr && stack->input && stack->input->variables;
-  const model::Variables& variables = has_variables ? *stack->input->variables : none;
+  const model::Variables& variables = stack != nullptr && stack->input ? stack->input->scope->known : none;
   const auto is_private = [&](const OldSetting& setting) { return is_private_port(setting, variables); };
 
   std::vector<std::string> names;

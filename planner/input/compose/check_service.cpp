@@ -20,7 +20,7 @@ namespace {
 void check_service_name(Conversion& conversion, const yaml::YamlField& service) {
   const std::string full = stackfile::deployed_name(conversion.stack, service.key);
   if (!docker::is_service_name(full))
-    conversion.error(
+    conversion.beyond_swarm(
         service.value, "services." + service.key,
         fmt::format("Swarm refuses the service name {}: it allows letters, digits, - and _, no dots, and at most {} "
                     "characters together with the stack's name",
@@ -121,8 +121,8 @@ void check_placement(Conversion& conversion, yaml::YamlValue& placement, const s
       const yaml::YamlValue* spread = item.get("spread");
       const std::string text = spread == nullptr ? std::string() : spread->text;
       if (text.starts_with(prefix) && text.size() > prefix.size()) return false;
-      conversion.left_out(item, path + ".preferences",
-                          fmt::format("{}: only node.labels.NAME is supported", text.empty() ? "no spread" : text));
+      conversion.lost(item, path + ".preferences",
+                      fmt::format("{}: only node.labels.NAME is supported", text.empty() ? "no spread" : text));
       return true;
     });
   check_count(conversion, fixed_value(&placement, "max_replicas_per_node"), path + ".max_replicas_per_node");

@@ -8,6 +8,7 @@
 
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/index.hpp"
+#include "planner/input/compose/given_variables.hpp"
 #include "planner/input/compose/steps.hpp"
 
 namespace planner::compose {
@@ -24,7 +25,14 @@ std::string Conversion::file_of(const text::SourceRange& where) const {
 
 std::string Conversion::from_spec(const text::SourceRange& where, std::string_view path) const {
   if (where.file < 0 && !bases.empty()) return text::path_from(folder_of(bases[at(-where.file - 1)]), path);
+  if (const auto file = followed.find(where.file); file != followed.end())
+    return text::path_from(file->second.folder, path);
   return text::path_from(where.file > 0 ? project_folder : "", path);
+}
+
+const Scope& Conversion::scope_at(const text::SourceRange& where) const {
+  const auto file = followed.find(where.file);
+  return file == followed.end() ? scope : file->second.scope;
 }
 
 bool Conversion::has_room(text::SourceRange where, std::size_t more) {
@@ -43,6 +51,7 @@ bool Conversion::has_room(text::SourceRange where, std::size_t more) {
 
 model::FileReading Conversion::read_env(const std::string& shown) {
   model::FileReading reading = read(shown);
+  if (!as_written) accept_comments_in_any_encoding(reading);
   if (!reading.text || reading.text->size() <= text::kLargestEnvFile) return reading;
   // Reported at the spec or else at a stack file, so that no message shows a line of the file.
   const std::string& file = source.files.front().empty() ? source.files.back() : source.files.front();
@@ -56,12 +65,11 @@ model::FileReading Conversion::read_env(const std::string& shown) {
   return {std::string(), {}};
 }
 
-std::string Conversion::add_stand_in(std::string_view service, std::string_view word, model::StandIn meaning) {
+std::string Conversion::add_stand_in(std::string_view service, std::string_view word) {
   std::string name = fmt::format("{}{}_{}", model::kGeneratedPrefix, service, word);
   for (char& letter : name)
     letter = docker::in_variable(letter) ? static_cast<char>(std::toupper(static_cast<unsigned char>(letter))) : '_';
-  while (outside.stand_ins.contains(name)) name += '_';
-  outside.stand_ins.emplace(name, std::move(meaning));
+  while (!stand_ins.insert(name).second) name += '_';
   return name;
 }
 
@@ -72,12 +80,23 @@ void Conversion::change(model::ComposeChange::Kind kind, text::SourceRange where
                        std::move(dropped_port)});
 }
 
+void Conversion::lost(const yaml::YamlValue& at, const std::string& path, std::string explanation, std::string what) {
+  const std::size_t before = changes.size();
+  left_out(at, path, std::move(explanation));
+  if (changes.size() > before) changes.back().lost = what.empty() ? path : std::move(what);
+}
+
+void Conversion::beyond_swarm(const yaml::YamlValue& at, const std::string& path, std::string_view message,
+                              std::string help) {
+  if (!is_given || as_written) return error(at, path, message, std::move(help));
+  conditions.push_back({"beyond-swarm", "you replace {}, for which Swarm has no equivalent", {path}});
+}
+
 void Conversion::use_default(yaml::YamlValue& value, const std::string& path, docker::Form form) {
   if (!value.is_scalar() || !docker::holds_variable(value.text)) return;
   const std::optional<docker::Template> parts = docker::parse_template(value.text);
   if (!parts) return;
-  const docker::Evaluated evaluated =
-      keeps_variables() ? docker::evaluate(*parts, values()) : docker::evaluate(*parts, {});
+  const docker::Evaluated evaluated = docker::evaluate(*parts, {});
   if (!evaluated.is_complete()) return;
   const std::string& text = evaluated.text;
   for (const docker::FormCheck& check : docker::checks_of(form))
@@ -85,7 +104,7 @@ void Conversion::use_default(yaml::YamlValue& value, const std::string& path, do
   rewritten(value, path,
             fmt::format("{} counts as its default, {}; --env-file FILE or --interpolate sets another", value.text,
                         text.empty() ? "an empty text" : text));
-  fix_variables(*this, value, value.text, path);
+  fix_value(*this, value, path);
   value.text = docker::escape_dollars(text);
 }
 
@@ -102,13 +121,12 @@ void Conversion::error(const yaml::YamlValue& at, std::string_view path, std::st
   const bool has_dollar = at.text.find("$${") != std::string::npos || (help.empty() && at.text.starts_with("$$"));
   if (at.where.file <= 0 && has_dollar) help = "to use variables here, write variables = \"deploy\" under [stack]";
   if (errors.size() < kMostTold && has_room(at.where, path.size() + message.size()))
-    errors.push_back(
-        {.rule = "invalid-compose",
-         .message = {std::string(path), message},
-         .file = file_of(at.where),
-         .where = at.where,
-         .help = help.empty() ? "`swarmplan schema compose` lists every key and its form" : help,
-         .has_lines = help.find('\n') != std::string::npos});
+    errors.push_back({.rule = "invalid-compose",
+                      .message = {std::string(path), message},
+                      .file = file_of(at.where),
+                      .where = at.where,
+                      .help = help.empty() ? "`swarmplan schema compose` lists every key and its form" : help,
+                      .has_lines = help.find('\n') != std::string::npos});
 }
 
 }  // namespace planner::compose

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -22,18 +23,6 @@
 
 namespace planner::compose {
 namespace {
-
-std::optional<yaml::YamlValue> read_files(Conversion& conversion, const model::Cluster& cluster,
-                                          const model::StackSource& stack) {
-  std::optional<yaml::YamlValue> whole;
-  for (const std::size_t i : stack.files) {
-    std::optional<yaml::YamlValue> root = read_long_form(conversion, cluster, i);
-    if (!root) continue;
-    if (!whole) whole = yaml::new_mapping(*root);
-    merge_compose(*whole, std::move(*root));
-  }
-  return conversion.errors.empty() ? std::move(whole) : std::nullopt;
-}
 
 const model::Service* in_spec(const model::Cluster& cluster, std::string_view name) {
   const auto found = std::ranges::find(cluster.services, name, &model::Service::name);
@@ -92,23 +81,60 @@ void choose_by_profile(Conversion& conversion, yaml::YamlValue& services, const 
                      "add [" + table + "services.NAME] to the spec, or give an --env-file with COMPOSE_PROFILES");
 }
 
-void check_images(Conversion& conversion, const yaml::YamlValue& services) {
-  for (const yaml::YamlField& service : services.entries) {
+/// The verdict does not depend on the name of an image that is still to be built, so the service gets a placeholder.
+void expect_built_image(Conversion& conversion, yaml::YamlField& service) {
+  const std::string image = fmt::format("built-image-{}", conversion.source.unnamed_builds.size() + 1);
+  yaml::set(service.value, "image", yaml::new_text("registry.example/" + image, {.where = service.where}));
+  yaml::take(service.value, "build");
+  conversion.conditions.push_back(
+      {"image-missing", "you push the image of {} to a registry, and name it with the key image", {service.key}});
+  conversion.source.unnamed_builds.push_back(
+      {.rule = "invalid-compose",
+       .message = {"services." + service.key,
+                   conversion.on_hosts ? "it is built, and has no image: the service hosts build nothing"
+                                       : "it is built, and has no image: docker stack deploy builds nothing"},
+       .file = conversion.file_of(service.where),
+       .where = service.where,
+       .place = service.key,
+       .help = "push it to a registry that every node reaches, and set image"});
+}
+
+void check_images(Conversion& conversion, yaml::YamlValue& services) {
+  for (yaml::YamlField& service : services.entries) {
     if (service.value.find("image") != nullptr || service.where.file <= 0) continue;  // check_names reports the spec's
-    if (service.value.find("extends") != nullptr) continue;  // `extends` is reported, and may add an image
-    if (conversion.on_hosts && service.value.find("profiles") != nullptr) continue;  // it does not run
+    if (conversion.on_hosts && service.value.find("profiles") != nullptr) continue;   // it does not run
     const bool builds = service.value.find("build") != nullptr;
-    yaml::YamlValue at = service.value;
-    at.where = service.where;
-    conversion.error(at, fmt::format("services.{}", service.key),
-                     !builds               ? "it has no image"
-                     : conversion.on_hosts ? "it is built, and has no image: the service hosts build nothing"
-                                           : "it is built, and has no image: docker stack deploy builds nothing",
+    const bool is_provided = conversion.is_given && service.value.find("provider") != nullptr;
+    if ((builds || is_provided) && !conversion.as_written) {
+      expect_built_image(conversion, service);
+      continue;
+    }
+    conversion.error({.where = service.where}, fmt::format("services.{}", service.key),
+                     builds ? "it is built, and has no image: docker stack deploy builds nothing" : "it has no image",
                      builds ? "push it to a registry that every node reaches, and set image"
-                     : conversion.key_of_files == "stack.compose" && !conversion.as_written
+                     : conversion.key_of_files == "stack.compose" && !conversion.as_written && !conversion.is_given
                          ? "set image; if another file has it, name both in [stack] compose"
                          : "set image; if another file has it, name both files");
   }
+}
+
+/// Only the files of a converted stack may name other files or services. Returns false after reporting an error.
+bool check_references(Conversion& conversion, const yaml::YamlValue& root) {
+  const std::size_t before = conversion.errors.size();
+  const auto refuse = [&](const yaml::YamlField* key, const std::string& path) {
+    if (key == nullptr || yaml::is_empty(key->value)) return;
+    if (conversion.as_written)
+      conversion.error({.where = key->where}, path, "docker stack deploy refuses a file that has it",
+                       "let swarmplan convert the files: name them with compose in the spec, and not with files");
+    else
+      conversion.error({.where = key->where}, path, "only a service of a Compose file can extend another",
+                       "move the service into a Compose file, or write the keys of the other service here");
+  };
+  refuse(root.find("include"), "include");
+  if (const yaml::YamlValue* services = root.get("services"))
+    for (const yaml::YamlField& service : services->entries)
+      refuse(service.value.find("extends"), fmt::format("services.{}.extends", service.key));
+  return conversion.errors.size() == before;
 }
 
 std::span<const std::string> shown_files(const Conversion& conversion, const model::StackSource& stack) {
@@ -160,9 +186,9 @@ model::Service unplaced(const model::Cluster& cluster, const model::StackSource&
   model::Service service;
   service.name = name;
   service.where = cluster.compose[stack.files.front()].where;
-  service.on_written = stack.as_written;
+  service.on_written = stack.as_written || stack.given;
   service.on = {model::Role::manager, model::Role::loadbalancer, model::Role::worker};
-  if (stack.as_written) return service;
+  if (service.on_written) return service;
   service.preferences = {model::spread_over("zone", service.where)};
   service.on = model::default_roles(cluster, &stack);
   return service;
@@ -186,7 +212,7 @@ model::Service read_converted(Conversion& conversion, yaml::YamlField entry) {
   if (!conversion.on_hosts) check_service(conversion, entry);
   model::Service service = stackfile::read_service(entry);
   service.name = entry.key;
-  service.as_written = conversion.as_written;
+  service.as_written = conversion.as_written || conversion.is_given;
   service.other_keys = stackfile::other_keys_of(std::move(entry.value));
   for (const stackfile::DeployTimeValue& value : stackfile::deploy_time_values(service))
     conversion.change(
@@ -215,18 +241,14 @@ std::vector<model::Service> services_of(Conversion& conversion, const yaml::Yaml
 bool check_services_of_files(Conversion& conversion, yaml::YamlValue& root, const model::Cluster& cluster,
                              const model::StackSource& stack) {
   if (stack.files.empty()) return true;
-  if (const yaml::YamlField* included = root.find("include"); included != nullptr && !included->value.items.empty()) {
-    conversion.error({.where = included->where}, "include",
-                     "swarmplan does not follow it, and docker stack deploy refuses a file that has it",
-                     "in this file's folder, run `docker compose config --no-interpolate --no-env-resolution "
-                     "--no-path-resolution >compose.all.yml`, with your -f options before config, and use that file");
-    return false;
-  }
+  if (!check_references(conversion, root)) return false;
   yaml::YamlValue& services = yaml::mapping_in(root, "services");
-  const bool may_have_only_objects = stack.as_written && (!stack.prefix.empty() || cluster.stacks.size() > 1);
+  const bool may_have_only_objects =
+      (stack.as_written || stack.given) && (!stack.prefix.empty() || cluster.stacks.size() > 1);
   if (services.entries.empty() && !may_have_only_objects) {
     conversion.error(root, "services", "it has no services",
-                     conversion.as_written ? "add services" : "add services, or remove the file from [stack] compose");
+                     conversion.as_written || stack.given ? "add services"
+                                                          : "add services, or remove the file from [stack] compose");
     return false;
   }
   std::erase_if(services.entries, [](const yaml::YamlField& service) { return !service.value.is_mapping(); });
@@ -248,13 +270,15 @@ void convert_for_hosts(Conversion& conversion, yaml::YamlValue root, const model
 
 void convert(Conversion& conversion, yaml::YamlValue root, const model::Cluster& cluster,
              const model::StackSource& stack, model::StackContent& content) {
-  if (!check_services_of_files(conversion, root, cluster, stack) || !merge_spec(conversion, root, cluster, stack))
+  if (!check_services_of_files(conversion, root, cluster, stack) || !merge_spec(conversion, root, cluster, stack) ||
+      !check_references(conversion, root))
     return;
   yaml::YamlValue& services = yaml::mapping_in(root, "services");
   if (!conversion.as_written) choose_by_profile(conversion, services, cluster);
   check_images(conversion, services);
   if (!conversion.as_written) {
     read_env_files(conversion, root);
+    read_label_files(conversion, root);
     fill_bare_names(conversion, root);
   }
   if (conversion.is_full()) return;
@@ -270,7 +294,7 @@ void convert(Conversion& conversion, yaml::YamlValue root, const model::Cluster&
     built.emplace(service.key, !conversion.as_written && service.value.find("build") != nullptr);
   }
   rewrite_services(conversion, root);
-  if (!conversion.as_written) expect_secrets_of_variables(conversion, root);
+  if (!conversion.as_written) take_inline_objects(conversion, root);
   drop_ignored_keys(conversion, root);
   if (!conversion.as_written) check_defined(conversion, root);
   if (!conversion.as_written) note_opened_ports(conversion, root);
@@ -328,13 +352,16 @@ model::StackContent convert_stack(Conversion& conversion, const model::Cluster& 
   model::StackContent content;
   if (stack.files.empty())
     convert(conversion, yaml::new_mapping({.where = stack.where}), cluster, stack, content);
-  else if (std::optional<yaml::YamlValue> root =
-               stack.as_written ? read_as_written(conversion, cluster, stack) : read_files(conversion, cluster, stack))
+  else if (std::optional<yaml::YamlValue> root = stack.as_written ? read_as_written(conversion, cluster, stack)
+                                                                  : read_project(conversion, cluster, stack))
     convert(conversion, std::move(*root), cluster, stack, content);
   keep_fixed_variables(conversion, content.tree);
   std::ranges::stable_sort(conversion.changes, {},
                            [](const model::ComposeChange& change) { return std::tie(change.file, change.where.line); });
-  content.changes = std::move(conversion.changes);
+  std::set<std::tuple<text::SourceRange, std::string, std::string>> known;  // A file may be included twice.
+  for (model::ComposeChange& change : conversion.changes)
+    if (conversion.followed.empty() || known.emplace(change.where, change.path, change.explanation).second)
+      content.changes.push_back(std::move(change));
   content.left_out = std::exchange(conversion.source.left_out, {});
   return content;
 }

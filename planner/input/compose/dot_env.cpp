@@ -37,7 +37,7 @@ struct DotEnvUsers {
   }
 
   void look_below(const std::string& service, const std::string& path, const yaml::YamlValue& value) {
-    for (const std::string& variable : docker::names_in_text(value.text)) add(service, path, variable);
+    for (const std::string& variable : docker::names_in(open_parts(value))) add(service, path, variable);
     for (const yaml::YamlValue& item : value.items) look_below(service, path, item);
     const bool has_settings = path == "environment" || path == "deploy" || path == "deploy.placement";
     for (const yaml::YamlField& entry : value.entries) {
@@ -63,7 +63,7 @@ model::DotEnv find_dot_env(Conversion& conversion, const yaml::YamlValue& servic
   const model::FileReading reading = used.empty() ? model::FileReading{} : conversion.read_env(result.file);
   if (!reading.text) return {};
   for (const docker::EnvLine& line : docker::read_env_file(*reading.text).lines)
-    if (line.value && used.erase(line.name) > 0 && !conversion.values().contains(line.name) &&
+    if (line.value && used.erase(line.name) > 0 && !conversion.scope->known.contains(line.name) &&
         !conversion.unresolved.contains(line.name))
       result.names.push_back(line.name);
   if (result.names.empty()) return {};
@@ -81,10 +81,10 @@ model::DotEnv find_dot_env(Conversion& conversion, const yaml::YamlValue& servic
 }
 
 Profiles find_profiles(Conversion& conversion) {
-  fix_variables(conversion, {}, fmt::format("${{{}:-}}", kProfilesVariable), "services.profiles");
-  if (const auto& given = conversion.inputs.variables)
-    if (const auto found = given->find(kProfilesVariable); found != given->end())
-      return {.names = profiles_in(found->second), .given = true};
+  fix_variables(conversion, {}, {std::string(kProfilesVariable)}, "services.profiles");
+  const model::Variables& given = conversion.scope->known;
+  if (const auto found = given.find(kProfilesVariable); found != given.end())
+    return {.names = profiles_in(found->second), .given = true};
   Profiles profiles{.file = conversion.dot_env()};
   const model::FileReading reading = conversion.read_env(profiles.file);
   if (!reading.text) return profiles;

@@ -45,16 +45,15 @@ bool judge(Conversion& conversion, yaml::YamlField& entry, const docker::Compose
   yaml::YamlValue at = yaml::new_mapping(entry.value);
   at.where = entry.where;
   if (key.outcome == docker::Outcome::refused) {
-    if (key.path == "services.*.extends")  // The advice in the table is for YAML.
-      conversion.error(
-          at, path, said_by_deploy(key.treatment),
-          entry.where.file > 0 ? fmt::format("use {}", key.instead) : "replace it with the keys of the other service");
-    else
-      conversion.error(at, path, explanation_of(key), "remove it, or write it in the form that Swarm has");
-    return false;  // the stack is not printed, and later steps see that the key was present
+    conversion.beyond_swarm(at, path, explanation_of(key), "write it in the form that Swarm has, or remove it");
+    return conversion.errors.empty();  // After an error, later steps must see that the key was present.
   }
   if (key.treatment != docker::Treatment::taken && key.outcome != docker::Outcome::kept) {
-    if (!asks_nothing(entry.value)) conversion.left_out(at, path, explanation_of(key));
+    if (asks_nothing(entry.value)) return true;
+    if (key.outcome == docker::Outcome::left_out)
+      conversion.lost(at, path, explanation_of(key));
+    else
+      conversion.left_out(at, path, explanation_of(key));
     return true;
   }
   if (entry.value.is_mapping()) drop(conversion, entry.value, key.path, path);

@@ -6,6 +6,7 @@
 #include "planner/base/docker/template.hpp"
 #include "planner/input/compose/steps.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
+#include "planner/input/stackfile/service_tree.hpp"
 
 namespace planner::compose {
 namespace {
@@ -46,7 +47,7 @@ model::Service with_own_keys(model::Service service, const model::Service& spec)
 
   // The stack file has the variables and labels in this order.
   std::stable_partition(service.env.begin(), service.env.end(),
-                        [](const model::Pair& each) { return each.value.is_given(); });
+                        [](const model::Pair& each) { return !stackfile::is_bare(each.value); });
   std::ranges::stable_sort(service.labels, {}, [](const model::Pair& each) { return std::tie(*each.name); });
   return service;
 }

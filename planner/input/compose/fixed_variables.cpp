@@ -22,21 +22,27 @@ bool decides_conversion(const Conversion& conversion, std::string_view path) {
   keys.resize(std::max<std::size_t>(keys.size(), 4));
   const std::string &key = keys[2], &below = keys[3];
   if (keys[0] != "services")  // The key of a config may have dots.
-    return path.ends_with(".driver") || path.ends_with(".external") || path.ends_with(".file");
+    return keys[0] == "include" ||
+           text::is_listed(path.substr(path.rfind('.') + 1), " driver environment external file ");
   if (key == "scale" || (key == "deploy" && below == "replicas")) return conversion.divided_services.contains(keys[1]);
   if (key == "deploy") return below == "mode" || (below == "placement" && keys.back() != "max_replicas_per_node");
   if (key == "healthcheck") return below == "disable";
   if (key == "networks") return below.empty();
   return text::is_listed(key,
-                         " configs container_name cpu_period cpu_quota env_file links network_mode pids_limit "
-                         "platform ports profiles restart secrets shm_size tmpfs volumes ");
+                         " configs container_name cpu_period cpu_quota env_file extends label_file links "
+                         "network_mode pids_limit platform ports profiles restart secrets shm_size tmpfs volumes ");
 }
 
-void fix_variables(Conversion& conversion, const yaml::YamlValue& setting, std::string_view text,
+void fix_variables(Conversion& conversion, const yaml::YamlValue& setting, const model::VariableNames& names,
                    const std::string& path) {
-  if (conversion.as_written || (!conversion.keeps_variables() && !decides_conversion(conversion, path))) return;
-  for (const std::string& name : docker::names_in_text(text))
-    conversion.outside.fixed.push_back({name, path, setting.where});
+  if (conversion.as_written) return;
+  for (const std::string& name : names)
+    conversion.outside.fixed.push_back({name, path, setting.where, conversion.scope_at(setting.where)});
+}
+
+void fix_value(Conversion& conversion, yaml::YamlValue& value, const std::string& path) {
+  fix_variables(conversion, value, docker::names_in(open_parts(value)), path);
+  value.open.reset();
 }
 
 void keep_fixed_variables(Conversion& conversion, const model::ComposeTree& tree) {

@@ -17,13 +17,6 @@
 namespace planner::compose {
 namespace {
 
-void refuse_other_file(Conversion& conversion, const yaml::YamlValue& map, std::string_view key,
-                       std::string_view path) {
-  if (const yaml::YamlValue* value = map.get(key))
-    conversion.error(*value, fmt::format("{}{}", path, key), "swarmplan does not follow it, and the hosts get one file",
-                     "use the output of docker compose config --no-interpolate, or list each file in [stack] compose");
-}
-
 /// Compose refuses to start a service that depends on one that does not run.
 void drop_dependencies(const Conversion& conversion, yaml::YamlValue& service, const model::Cluster& cluster) {
   yaml::YamlValue* needs = yaml::value_in(service, "depends_on");
@@ -33,7 +26,9 @@ void drop_dependencies(const Conversion& conversion, yaml::YamlValue& service, c
     return (cluster.database && name.find("_APP_DB_HOST") != std::string::npos) ||
            std::ranges::count(left_out, *docker::read_text(name), &model::LeftOutService::name) > 0;
   };
-  std::erase_if(needs->items, [&](const yaml::YamlValue& item) { return is_absent(item.text); });
+  std::erase_if(needs->items, [&](const yaml::YamlValue& item) {
+    return is_absent(item.text) || is_absent(docker::print_template(open_parts(item)));
+  });
   std::erase_if(needs->entries, [&](const yaml::YamlField& entry) { return is_absent(entry.key); });
   if (yaml::is_empty(*needs)) yaml::take(service, "depends_on");
 }
@@ -104,8 +99,6 @@ void move_labels(yaml::YamlValue& service) {
 
 void settle_for_hosts(Conversion& conversion, yaml::YamlValue& root, const model::Cluster& cluster) {
   for (yaml::YamlField& service : yaml::mapping_in(root, "services").entries) {
-    for (const std::string_view key : {"extends", "label_file"})
-      refuse_other_file(conversion, service.value, key, fmt::format("services.{}.", service.key));
     check_short_ports(conversion, service);
     drop_dependencies(conversion, service.value, cluster);
     if (service.value.find("image") != nullptr || service.value.find("profiles") == nullptr)
@@ -123,6 +116,7 @@ void settle_for_hosts(Conversion& conversion, yaml::YamlValue& root, const model
 yaml::YamlValue as_analysed(const Conversion& conversion, yaml::YamlValue root) {
   Conversion scratch{.inputs = conversion.inputs, .stack = conversion.stack, .spec_folder = "", .project_folder = ""};
   scratch.source.files = conversion.source.files;
+  scratch.scope = conversion.scope;
   std::vector<yaml::YamlField>& services = yaml::mapping_in(root, "services").entries;
   std::erase_if(services, [](const yaml::YamlField& service) { return service.value.find("profiles") != nullptr; });
   for (yaml::YamlField& service : services) settle_default_ports(scratch, service.value);

@@ -10,7 +10,7 @@
 
 namespace planner::compose {
 
-std::string add_variables(std::string_view text, model::EnvValues& values, const model::Variables& winning,
+std::string add_variables(std::string_view text, text::VariableScope& values, const model::Variables& winning,
                           const std::string& name_of_file, bool follows_absent_file) {
   if (text.size() > text::kLargestEnvFile)
     return fmt::format("has {} bytes, at most {} MiB are read", text.size(), text::kLargestEnvFile >> 20);
@@ -40,6 +40,11 @@ std::string add_variables(std::string_view text, model::EnvValues& values, const
     values.known[line.name] = std::move(evaluated.text);
   }
   return {};
+}
+
+void accept_comments_in_any_encoding(model::FileReading& reading) {
+  if (!reading.why.empty() && reading.saved && docker::is_utf8_outside_comments(*reading.saved))
+    reading = {reading.saved, {}};
 }
 
 }  // namespace planner::compose

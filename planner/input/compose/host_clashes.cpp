@@ -142,7 +142,6 @@ void Host::take_ports(const Publisher& publisher) {
 }  // namespace
 
 void check_clashes_on_host(Conversion& conversion, const yaml::YamlValue& services) {
-  if (conversion.keeps_variables()) return;  // The first conversion has checked the values that are known.
   Host host{conversion};
   std::vector<Publisher> publishers;
   for (const yaml::YamlField& service : services.entries) {

@@ -106,8 +106,11 @@ void label_content(Conversion& conversion, yaml::YamlField& service, const std::
     all += hashes[path];
   }
   if (all.empty()) return;
-  const std::string stand_in = conversion.add_stand_in(service.key, "FILES", {text::hash_of(all)});
-  yaml::set(yaml::mapping_in(service.value, "labels"), "swarmplan.files", yaml::new_text("${" + stand_in + "-}"));
+  const docker::Template stand_in{{.name = conversion.add_stand_in(service.key, "FILES"), .operation = "-"}};
+  yaml::YamlValue label = yaml::new_text(docker::print_template(stand_in));
+  label.open = std::make_shared<const text::OpenText>(
+      text::OpenText{{{.text = text::hash_of(all)}}, conversion.scope, stand_in});
+  yaml::set(yaml::mapping_in(service.value, "labels"), "swarmplan.files", std::move(label));
 }
 
 }  // namespace

@@ -20,7 +20,8 @@ std::optional<docker::ShortPort> short_port(const std::string& text) {
   std::optional<docker::ShortPort> port = docker::parse_port(text);
   const auto is_none = [](const docker::PortRange& range) { return range.variable.empty() && range.first == 0; };
   if (!port || is_none(port->target)) return std::nullopt;
-  if (port->published && is_none(*port->published)) return std::nullopt;
+  if (port->published && is_none(*port->published) && port->published->last > 0) return std::nullopt;
+  if (port->published && is_none(*port->published)) port->published.reset();  // With 0, Docker chooses the port.
   return port;
 }
 
@@ -33,9 +34,16 @@ bool too_many(Conversion& conversion, const yaml::YamlValue& at, const std::stri
   return conversion.ports > text::kMostPorts;
 }
 
-yaml::YamlValue number_of(const docker::PortRange& ports, int i, const yaml::YamlValue& at) {
-  if (!ports.variable.empty()) return yaml::new_text(ports.variable, at);
-  return yaml::new_plain(fmt::format("{}", ports.first + (ports.count() == 1 ? 0 : i)), at);
+/// `open` is the same part of the text `at`, with its variable if it has one.
+yaml::YamlValue number_of(const docker::PortRange& ports, int i, const yaml::YamlValue& at,
+                          const docker::PortRange& open) {
+  yaml::YamlValue number = ports.variable.empty()
+                               ? yaml::new_plain(fmt::format("{}", ports.first + (ports.count() == 1 ? 0 : i)), at)
+                               : yaml::new_text(ports.variable, at);
+  if (at.open && !open.variable.empty())
+    number.open =
+        std::make_shared<const text::OpenText>(text::OpenText{docker::parts_in(open.variable), at.open->scope});
+  return number;
 }
 
 /// Returns "8080:80/udp". A port whose published number Docker would choose gets that of its target.
@@ -53,7 +61,7 @@ std::string without_address(const docker::ShortPort& port) {
 bool judge_address(Conversion& conversion, const yaml::YamlValue& at, const docker::ShortPort& port,
                    const std::string& path) {
   const std::string& written = port.address;
-  fix_variables(conversion, at, written, path);
+  fix_variables(conversion, at, docker::names_in_text(written), path);
   const std::string address = docker::default_of(written).value_or(written);
   if (address.empty() || conversion.as_written) return true;  // deploy ignores the address
   if (!docker::is_loopback(address)) {
@@ -108,10 +116,13 @@ void add_ports(Conversion& conversion, const yaml::YamlValue& item, const std::s
   if (!judge_address(conversion, item, *port, path)) return;
   const int count = std::max(port->target.count(), port->published ? port->published->count() : 1);
   if (too_many(conversion, item, path, count)) return;
+  const docker::ShortPort open =
+      (item.open ? short_port(docker::print_template(item.open->parts)) : port).value_or(*port);
   for (int i = 0; i < count; ++i) {
     yaml::YamlValue map = yaml::new_mapping(item);
-    yaml::set(map, "target", number_of(port->target, i, item));
-    if (port->published) yaml::set(map, "published", number_of(*port->published, i, item));
+    yaml::set(map, "target", number_of(port->target, i, item, open.target));
+    if (port->published)
+      yaml::set(map, "published", number_of(*port->published, i, item, open.published.value_or(*port->published)));
     yaml::set(map, "protocol", yaml::new_text(port->protocol, item));
     yaml::set(map, "mode", yaml::new_text("ingress", item));
     list.items.push_back(std::move(map));
@@ -164,7 +175,7 @@ void add_long_port(Conversion& conversion, yaml::YamlValue item, const std::stri
   if (too_many(conversion, item, path, published ? published->count() : 1)) return;
   for (int i = 0; i < (published ? published->count() : 1); ++i) {
     yaml::YamlValue map = item;
-    if (published) yaml::set(map, "published", number_of(*published, i, item));
+    if (published && !item.get("published")->open) yaml::set(map, "published", number_of(*published, i, item, {}));
     list.items.push_back(std::move(map));
   }
 }

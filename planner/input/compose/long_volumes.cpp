@@ -26,7 +26,7 @@ void add_option(Conversion& conversion, yaml::YamlValue& map, const std::string&
   } else if (docker::is_propagation(option)) {
     yaml::set(yaml::mapping_in(map, "bind"), "propagation", yaml::new_text(option, at));
   } else if (option == "z" || option == "Z") {
-    conversion.left_out(at, path + ".bind.selinux", fmt::format("docker stack deploy ignores the option {}", option));
+    conversion.lost(at, path + ".bind.selinux", fmt::format("docker stack deploy ignores the option {}", option));
   } else if (option != "rw" && !option.empty()) {
     conversion.left_out(at, path, fmt::format("the option {}: docker stack deploy ignores it", option));
   }
@@ -70,9 +70,9 @@ void lengthen_volume(Conversion& conversion, yaml::YamlValue& item, const std::s
     return conversion.error(item, path,
                             fmt::format("\"{}\" is not a volume: write SOURCE:TARGET[:OPTIONS]", item.text));
   if (parts.size() > 1 && parts[0].size() == 1 && !is_path(parts[0]))
-    return conversion.error(item, path,
-                            fmt::format("docker takes the volume {} for the drive of a Windows path", parts[0]),
-                            "give the volume a name of two letters or more");
+    return conversion.beyond_swarm(item, path,
+                                   fmt::format("docker takes the volume {} for the drive of a Windows path", parts[0]),
+                                   "give the volume a name of two letters or more");
   yaml::YamlValue map = yaml::new_mapping(item);
   yaml::set(map, "type", yaml::new_text(parts.size() > 1 && is_path(parts[0]) ? "bind" : "volume", item));
   if (parts.size() > 1) yaml::set(map, "source", yaml::new_text(parts[0], item));
@@ -81,6 +81,7 @@ void lengthen_volume(Conversion& conversion, yaml::YamlValue& item, const std::s
     for (const std::string& option : docker::split_template(parts[2], ','))
       if (option != "z" || is_path(parts[0]))  // the engine labels a volume for SELinux by itself
         add_option(conversion, map, option, item, path);
+  map.open = item.open;  // It has no variable with a value, and a plan prints it in the short form.
   item = std::move(map);
 }
 

@@ -133,7 +133,7 @@ class ConfigMaker {
       refuse(entry, found.trouble, found.fix);
       found.files.clear();
     }
-    if (found.is_folder && conversion_.keeps_variables()) {  // plan --check notices a file that is added later.
+    if (found.is_folder) {  // plan --check notices a file that is added later.
       std::string names;
       for (const ConfigFile& file : found.files) names += fmt::format(".{}\n", file.below);
       conversion_.outside.config_digests[path] = text::hash_of(names);

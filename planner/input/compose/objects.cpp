@@ -18,7 +18,6 @@
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/input/compose/steps.hpp"
 #include "planner/input/stackfile/read_service.hpp"
-#include "planner/input/stackfile/secret_variables.hpp"
 
 namespace planner::compose {
 namespace {
@@ -68,7 +67,7 @@ void settle_network(Conversion& conversion, yaml::YamlValue& network, const std:
   if (is_external(network)) return keep_only(conversion, network, path);
   yaml::YamlValue* driver = yaml::value_in(network, "driver");
   if (driver != nullptr && is_local_driver(driver->text))
-    return conversion.error(
+    return conversion.beyond_swarm(
         *driver, path + ".driver",
         fmt::format("a {} network exists on one node only: services of a stack cannot use it", driver->text),
         driver->text == "macvlan" || driver->text == "ipvlan"
@@ -99,16 +98,8 @@ struct FileKind {
 void name_after_content(Conversion& conversion, yaml::YamlField& object, const FileKind& kind, const std::string& path,
                         std::string_view content) {
   const std::string digest = text::hash_of(content);
-  if (kind.name == "secret" && conversion.keeps_variables()) {
-    conversion.outside.secret_digests[object.key] = digest;
-    return;
-  }
-  const yaml::YamlValue* name = object.value.get("name");
-  const std::string base = name != nullptr ? name->text : conversion.stack + "_" + object.key;
-  const bool is_open = docker::holds_variable(base);
-  const std::string hashed = is_open ? base + "-" + digest : docker::name_with_digest(base, digest);
   const yaml::YamlValue at = *object.value.get("file");
-  yaml::set(object.value, "name", yaml::new_text(hashed, at));
+  const std::string hashed = add_digest_to_name(conversion, object, kind.name, digest, at).text;
   const std::string named = kind.name == "secret" ? "swarmplan deploy names it" : "is named " + hashed + ",";
   conversion.rewritten(
       at, path, fmt::format("{} after its content, because docker cannot change an existing {}", named, kind.name));
@@ -146,9 +137,10 @@ void settle_file(Conversion& conversion, yaml::YamlField& object, const FileKind
                     "content fails",
                     shown, reading.why, kind.name));
   if (reading.text->empty() || reading.text->size() > kind.largest)
-    return conversion.error(
+    return conversion.beyond_swarm(
         *file, path + ".file",
-        fmt::format("{} has {} bytes: a {} may have 1 to {}", shown, reading.text->size(), kind.name, kind.largest));
+        fmt::format("{} has {} bytes: a {} may have 1 to {}", shown, reading.text->size(), kind.name, kind.largest),
+        "");
   if (kind.name == "secret")
     conversion.outside.secret_files.insert(beside_spec);
   else
@@ -173,15 +165,25 @@ void tell_new_volumes(Conversion& conversion, const yaml::YamlValue& volumes) {
 
 }  // namespace
 
-void expect_secrets_of_variables(Conversion& conversion, yaml::YamlValue& root) {
-  yaml::YamlValue* secrets = yaml::value_in(root, "secrets");
-  if (secrets == nullptr) return;
-  for (yaml::YamlField& secret : secrets->entries)
-    if (const std::optional<yaml::YamlValue> variable = yaml::take(secret.value, "environment")) {
-      yaml::set(secret.value, "external", yaml::new_plain("true", *variable));
-      conversion.left_out(*variable, fmt::format("secrets.{}.environment", secret.key),
-                          std::string(stackfile::kSecretOfVariable) + variable->text);
-    }
+yaml::YamlValue& add_digest_to_name(Conversion& conversion, yaml::YamlField& object, std::string_view kind,
+                                    const std::string& digest, const yaml::YamlValue& at) {
+  const yaml::YamlValue* own = object.value.get("name");
+  docker::Template open = own != nullptr ? open_parts(*own) : docker::Template();
+  const std::string base = own != nullptr ? own->text : conversion.stack + "_" + object.key;
+  const bool is_open = docker::holds_variable(open);
+  yaml::YamlValue name = yaml::new_text(is_open && (kind == "config" || docker::holds_variable(base))
+                                            ? base + "-" + digest
+                                            : docker::name_with_digest(base, digest),
+                                        at);
+  if (own != nullptr) name.open = own->open;
+  if (kind == "secret") {
+    conversion.outside.secret_digests[object.key] = digest;
+    set_open_parts(conversion, name, std::move(open));
+  } else if (is_open) {
+    open.push_back({.text = "-" + digest});
+    set_open_parts(conversion, name, std::move(open));
+  }
+  return yaml::set(object.value, "name", std::move(name));
 }
 
 void rewrite_objects(Conversion& conversion, yaml::YamlValue& root, model::ComposeObjects& objects) {

@@ -13,7 +13,7 @@ namespace {
 
 /// An environment variable with a missing or empty value gets its value from the shell that deploys.
 void pass_on_variables(Conversion& conversion, yaml::YamlValue& root) {
-  const model::Variables& variables = *conversion.inputs.variables;
+  const model::Variables& variables = conversion.scope->known;
   for (yaml::YamlField& service : yaml::mapping_in(root, "services").entries) {
     yaml::YamlValue* environment = yaml::value_in(service.value, "environment");
     if (environment == nullptr) continue;
@@ -33,10 +33,11 @@ yaml::YamlValue merge_written_files(Conversion& conversion, const model::Cluster
                                     const model::StackSource& stack) {
   yaml::YamlValue whole;
   for (const std::size_t file : stack.files) {
-    std::optional<yaml::YamlValue> root = read_long_form(conversion, cluster, file);
-    if (!root) continue;
+    auto documents = read_documents(conversion, static_cast<int>(file + 1), cluster.compose[file].where);
+    yaml::YamlValue* root = documents ? &documents->front() : nullptr;
+    if (root == nullptr || !convert_to_long_form(conversion, *root)) continue;
     read_env_files(conversion, *root);
-    if (conversion.inputs.variables) pass_on_variables(conversion, *root);
+    if (conversion.has_values) pass_on_variables(conversion, *root);
     if (whole.is_null())
       whole = std::move(*root);
     else

@@ -32,7 +32,7 @@ class EnvFiles {
   EnvFiles(Conversion& conversion, const yaml::YamlField& service);
   void add(const yaml::YamlValue& file);
   void put(std::string name, yaml::YamlValue value);
-  /// Replaces the values of the lines with stand-ins, so that the written stack has none of them.
+  /// Gives each line a stand-in, so that the written stack has none of their values.
   void hide_values();
   yaml::YamlValue environment;
   yaml::YamlValue absent = yaml::new_sequence();  // They stay in env_file, so that rules know of further variables.
@@ -45,17 +45,24 @@ class EnvFiles {
 
   /// Whether the service itself gives the variable another value.
   bool is_overridden(std::string_view name) const { return overridden_.contains(name); }
-  docker::Template settled(docker::Template parts) const;
+  const docker::Template* meaning_of(std::string_view name);
   void settle_line(yaml::YamlValue& value, const std::string& file, const docker::EnvLine& line,
                    const docker::Template& parts, const std::string& path);
 
   Conversion& conversion_;
   std::string service_, path_;
-  Names first_, earlier_;
+  Names given_, own_, earlier_;                              // in the order in which a line looks for a variable
   std::map<std::string, std::size_t, std::less<>> entries_;  // position in the environment
   model::VariableNames overridden_;
-  model::UnresolvedLines origins_;  // of the entries that have values
+  std::map<std::string, text::OpenText> lines_;  // of the entries that have values
 };
+
+/// Takes the values and the defaults of the variables, because a later line may ask whether the result is empty.
+docker::Template settled(docker::Template parts, const model::Variables& values) {
+  docker::Evaluated now = docker::evaluate(parts, values);
+  if (now.is_complete()) return {{.text = std::move(now.text)}};
+  return docker::bind_values(parts, values).value_or(std::move(parts));
+}
 
 EnvFiles::EnvFiles(Conversion& conversion, const yaml::YamlField& service)
     : environment(yaml::new_mapping(service.value)),
@@ -65,18 +72,17 @@ EnvFiles::EnvFiles(Conversion& conversion, const yaml::YamlField& service)
   if (const yaml::YamlValue* own = service.value.get("environment"))
     for (const yaml::YamlField& entry : own->entries) {
       overridden_.insert(entry.key);
-      std::optional<docker::Template> parts = docker::parse_template(entry.value.text, docker::WordEnd::matching_brace);
-      if (parts && entry.value.is_scalar()) first_[entry.key] = settled(std::move(*parts));
+      if (entry.value.is_scalar())
+        own_[entry.key] = settled(open_parts(entry.value), conversion.scope_at(entry.value.where)->known);
     }
-  if (conversion.inputs.variables)
-    for (const auto& [name, value] : *conversion.inputs.variables) first_[name] = docker::Template{{value, {}, {}, {}}};
 }
 
-/// A stand-in has no variables that have a value or a default, because a later line may ask whether it is empty.
-docker::Template EnvFiles::settled(docker::Template parts) const {
-  if (!conversion_.keeps_variables()) return parts;
-  docker::Evaluated now = docker::evaluate(parts, conversion_.values());
-  return now.is_complete() ? docker::Template{{std::move(now.text), {}, {}, {}}} : std::move(parts);
+// Compose reads the env files of all services, also of included ones, with the variables of the whole project.
+const docker::Template* EnvFiles::meaning_of(std::string_view name) {
+  if (const auto value = conversion_.scope->known.find(name); value != conversion_.scope->known.end())
+    return &(given_[value->first] = {{.text = value->second}});
+  const docker::Template* own = find(own_, name);
+  return own != nullptr ? own : find(earlier_, name);
 }
 
 void EnvFiles::put(std::string name, yaml::YamlValue value) {
@@ -92,17 +98,19 @@ void EnvFiles::put(std::string name, yaml::YamlValue value) {
 void EnvFiles::add_bare(const yaml::YamlValue& at, const std::string& name) {
   yaml::YamlValue value = yaml::new_text("", at);
   value.kind = yaml::YamlValue::Kind::null;
-  if (conversion_.values().contains(name) && earlier_.contains(name))  // fill_bare_names has the other case.
-    value = yaml::new_text(docker::escape_dollars(conversion_.values().find(name)->second), at);
+  if (conversion_.scope->known.contains(name) && earlier_.contains(name)) {  // fill_bare_names has the other case.
+    lines_[name].parts = *meaning_of(name);
+    value = yaml::new_text(docker::print_template(lines_[name].parts), at);
+  }
   conversion_.has_room(at.where, name.size() + yaml::size_of(value));
   if (!value.is_null() || !entries_.contains(name)) put(name, std::move(value));
 }
 
 void EnvFiles::hide_values() {
-  for (const auto& [name, origin] : origins_) {
+  for (auto& [name, line] : lines_) {
     if (is_overridden(name)) continue;
-    yaml::YamlValue& value = environment.entries[entries_.at(name)].value;
-    value.text = "${" + conversion_.add_stand_in(service_, name, {value.text, name, origin}) + "}";
+    line.stand_in = {{.name = conversion_.add_stand_in(service_, name)}};
+    environment.entries[entries_.at(name)].value.open = std::make_shared<const text::OpenText>(std::move(line));
   }
 }
 
@@ -110,15 +118,10 @@ void EnvFiles::hide_values() {
 void EnvFiles::settle_line(yaml::YamlValue& value, const std::string& file, const docker::EnvLine& line,
                            const docker::Template& parts, const std::string& path) {
   conversion_.variables.merge(docker::names_in(parts));
-  if (conversion_.keeps_variables()) {
-    value.text = docker::print_template(parts);
-    conversion_.has_room(value.where, value.text.size());
-    return;
-  }
-  if (docker::evaluate(parts, {}).is_complete()) return settle_template(conversion_, value, parts, path);
+  if (docker::evaluate(parts, {}).is_complete()) return set_unknown(conversion_, value, parts, path);
   if (!is_overridden(line.name)) {
     conversion_.variables.insert(line.name);
-    conversion_.unresolved.emplace(line.name, model::UnresolvedLine{file, line.line});
+    conversion_.unresolved.emplace(line.name, text::EnvFileLine{file, line.line});
   }
   const bool may_be_one_password =
       docker::is_password_name(line.name) && parts.size() > 1 && line.written.find("${") == std::string::npos;
@@ -132,17 +135,14 @@ void EnvFiles::add_line(const yaml::YamlValue& at, const std::string& name, cons
   const std::string here = fmt::format("{}: line {} of {}, {}", path_, line.line, name, line.name);
   const std::optional<docker::Template> parts = docker::parse_template(*line.value, docker::WordEnd::matching_brace);
   if (!parts) return conversion_.error(at, here, "a ${ that starts no variable", "write $$ for a dollar");
-  std::optional<docker::Template> bound = docker::bind_names(*parts, [&](std::string_view variable) {
-    const docker::Template* known = find(first_, variable);
-    return known != nullptr ? known : find(earlier_, variable);
-  });
+  std::optional<docker::Template> bound =
+      docker::bind_names(*parts, [&](std::string_view variable) { return meaning_of(variable); });
   if (!bound) bound = parts;  // It depends on a value that only the deploy knows.
   yaml::YamlValue value = yaml::new_text("", at);
   settle_line(value, name, line, *bound, here);
   if (!conversion_.has_room(at.where, line.name.size() + yaml::kBytesOfValue)) return;  // the text is counted
-  if (std::optional<docker::Template> now = docker::parse_template(value.text, docker::WordEnd::matching_brace))
-    earlier_[line.name] = settled(std::move(*now));
-  origins_[line.name] = {name, line.line};
+  earlier_[line.name] = settled(*bound, conversion_.scope->known);
+  lines_[line.name] = {std::move(*bound), conversion_.scope, {}, line.name, {name, line.line}};
   put(line.name, std::move(value));
 }
 
@@ -232,7 +232,7 @@ void read_env_files(Conversion& conversion, yaml::YamlValue& root) {
       reader.add(file);
       if (conversion.is_full()) return;
     }
-    if (conversion.keeps_variables()) reader.hide_values();
+    if (!conversion.as_written) reader.hide_values();
     if (std::optional<yaml::YamlValue> own = yaml::take(service.value, "environment"))
       for (yaml::YamlField& entry : own->entries) reader.put(std::move(entry.key), std::move(entry.value));
     yaml::set(service.value, "environment", std::move(reader.environment));

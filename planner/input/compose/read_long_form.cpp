@@ -1,4 +1,4 @@
-// Reads one file, gives its variables their values, and converts it to the long form that deploy reads.
+// Reads the documents of one file, and converts each to the long form that deploy reads.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -7,9 +7,11 @@
 #include <utility>
 
 #include "planner/base/docker/compose_keys.hpp"
+#include "planner/base/text/text_lines.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/base/yaml/yaml_tree.hpp"
 #include "planner/input/compose/steps.hpp"
+#include "planner/input/stackfile/key_shapes.hpp"
 
 namespace planner::compose {
 namespace {
@@ -39,36 +41,60 @@ void drop_version(Conversion& conversion, yaml::YamlValue& root) {
 
 constexpr std::array<std::string_view, 6> kSections{"services", "networks", "volumes", "secrets", "configs", "include"};
 
-/// `docker stack deploy` also accepts a file that adds nothing to the others.
+/// A file may also add nothing to the others.
 bool may_be_compose_file(const Conversion& conversion, const yaml::YamlValue& root) {
-  const auto adds_nothing = [](const yaml::YamlField& top) {
-    return top.key == "version" || top.key.starts_with("x-");
+  const auto adds_nothing = [&](const yaml::YamlField& top) {
+    return top.key == "version" || top.key.starts_with("x-") ||
+           (!conversion.as_written && docker::find_compose_key("", top.key) != nullptr);
   };
   return std::ranges::any_of(kSections, [&](std::string_view key) { return root.find(key) != nullptr; }) ||
-         (conversion.as_written && std::ranges::all_of(root.entries, adds_nothing));
+         std::ranges::all_of(root.entries, adds_nothing);
 }
 
 /// Returns nullopt after reporting an error.
-std::optional<yaml::YamlValue> read_file(Conversion& conversion, const model::ComposeFile& file, int index,
-                                         std::string_view spec) {
-  const std::string& shown = conversion.source.files[static_cast<std::size_t>(index)];
-  const model::FileReading reading = conversion.read(shown);
-  conversion.texts.push_back(reading.text.value_or(""));
-  if (!reading.text || !reading.why.empty()) {
-    conversion.errors.push_back(
-        {.rule = reading.text ? "invalid-syntax" : "missing-file",
-         .message = fmt::format("{}: {} cannot be read: {}", conversion.key_of_files, shown, reading.why),
-         .file = std::string(spec),
-         .where = file.where,
-         .help = !reading.fix.empty() ? reading.fix
-                 : reading.absent     ? "paths are relative to the spec"
-                                      : "name a file of at most 4 MiB that can be read",
-         .has_lines = reading.text.has_value()});
-    return std::nullopt;
+std::optional<std::string> read_text_of(Conversion& conversion, int file, const text::SourceRange& named_at) {
+  const std::string& shown = conversion.source.files[at(file)];
+  model::FileReading reading = conversion.read(shown);
+  const auto followed = conversion.followed.find(file);
+  (followed == conversion.followed.end() ? conversion.texts.emplace_back() : followed->second.text) =
+      reading.text.value_or("");
+  if (reading.text && reading.why.empty()) return std::move(reading.text);
+
+  text::Finding error{.rule = reading.text ? "invalid-syntax" : "missing-file",
+                      .message = fmt::format("{}: {} cannot be read: {}", conversion.key_of_files, shown, reading.why),
+                      .file = conversion.source.files.front(),
+                      .where = named_at,
+                      .help = !reading.fix.empty() ? reading.fix
+                              : reading.absent     ? "paths are relative to the spec"
+                                                   : "name a file of at most 4 MiB that can be read",
+                      .has_lines = reading.text.has_value()};
+  if (followed != conversion.followed.end()) {
+    const bool is_included = followed->second.named_by == model::ComposeFile::NamedBy::include;
+    error.rule = "invalid-compose";
+    error.message = fmt::format("{}: {} cannot be read: {}", is_included ? "include" : "extends", shown, reading.why);
+    error.file = conversion.file_of(named_at);
+    if (reading.absent) error.help = "create the file, or correct its path, which begins in the project's folder";
   }
-  yaml::YamlReading yaml = yaml::read_yaml(*reading.text, shown);
+  conversion.errors.push_back(std::move(error));
+  return std::nullopt;
+}
+
+/// Returns the text from the line `first` on. Empty lines take the place of the others, so that positions stay right.
+std::string from_line(const std::string& text, int first) {
+  std::size_t begin = 0;
+  for (int line = 1; line < first; ++line) begin = text::next_line(text, begin);
+  if (text.compare(begin, 3, "...") == 0) begin += 3;  // This mark ends the document before.
+  return std::string(at(first - 1), '\n') + text.substr(begin);
+}
+
+/// Reads the first document of `text`, and leaves the others in it. Returns nullopt after reporting an error.
+std::optional<yaml::YamlValue> take_document(Conversion& conversion, std::string& text, int index,
+                                             const text::SourceRange& named_at) {
+  const std::string& shown = conversion.source.files[at(index)];
+  yaml::YamlReading yaml = yaml::read_yaml(text, shown);
   // The whole text counts against the size limit, because of its comments.
-  if (yaml.root && !conversion.has_room(file.where, reading.text->size())) return std::nullopt;
+  if (yaml.root && !conversion.has_room(named_at, text.size())) return std::nullopt;
+  text = yaml.more && !conversion.as_written ? from_line(text, yaml.more->line) : "";
   // An untrusted spec may name any file, so no message repeats a key of a file that is not a compose file.
   if (yaml.root && yaml.root->is_mapping() && !may_be_compose_file(conversion, *yaml.root)) {
     conversion.errors.push_back(
@@ -84,7 +110,7 @@ std::optional<yaml::YamlValue> read_file(Conversion& conversion, const model::Co
     finding.file = shown;
     conversion.errors.push_back(std::move(finding));
   }
-  if (yaml.more)
+  if (yaml.more && conversion.as_written)
     conversion.errors.push_back({.rule = "invalid-compose",
                                  .message = "another document starts after this line: docker stack deploy reads only "
                                             "the first one of a file",
@@ -92,7 +118,9 @@ std::optional<yaml::YamlValue> read_file(Conversion& conversion, const model::Co
                                  .where = *yaml.more,
                                  .help = "move it to a separate file, and name both files"});
   if (!yaml.root || !yaml.refused.empty()) return std::nullopt;
-  conversion.source.allowances[static_cast<std::size_t>(index)] = std::move(yaml.allowances);
+  std::vector<text::Allowance>& allowances = conversion.source.allowances[at(index)];
+  for (text::Allowance& comment : yaml.allowances)  // A file may be included twice.
+    if (allowances.empty() || allowances.back().where < comment.where) allowances.push_back(std::move(comment));
   yaml::mark_file(*yaml.root, index);
   return std::move(yaml.root);
 }
@@ -120,7 +148,7 @@ bool is_within_limits(Conversion& conversion, const yaml::YamlValue& root) {
 }
 
 bool is_usable(Conversion& conversion, const yaml::YamlValue& root, const std::string& shown) {
-  if (root.is_mapping()) return is_within_limits(conversion, root);
+  if (root.is_mapping()) return true;
   conversion.error(root, conversion.key_of_files, fmt::format("{} is not a mapping with services", shown),
                    "a compose file starts with services: and lists each service below it");
   return false;
@@ -135,31 +163,69 @@ void drop_tags(yaml::YamlValue& value) {
   for (yaml::YamlField& entry : value.entries) drop_tags(entry.value);
 }
 
-/// Returns false if the result is too large.
-bool to_long_form(Conversion& conversion, yaml::YamlValue& root) {
-  drop_version(conversion, root);
-  drop_extensions(conversion, root);
-  if (!conversion.has_room(root.where, yaml::size_of(root))) return false;
-  if (conversion.as_written) drop_tags(root);
-  interpolate(conversion, root);
-  lengthen(conversion, root);
-  if (conversion.is_full()) return false;
-  settle_types(conversion, root);
-  return true;
+bool is_refused_by_client(const yaml::YamlValue& root) {
+  using Kind = stackfile::StackTrouble::Kind;
+  const std::optional<int> version = stackfile::format_version(root);
+  return !version || std::ranges::any_of(stackfile::find_key_troubles(root, *version), [](const auto& trouble) {
+    return trouble.kind == Kind::unknown || trouble.kind == Kind::refused || trouble.kind == Kind::too_new ||
+           trouble.kind == Kind::misshapen || trouble.kind == Kind::malformed_dollar;
+  });
 }
 
 }  // namespace
 
-std::optional<yaml::YamlValue> read_long_form(Conversion& conversion, const model::Cluster& cluster, std::size_t file) {
-  if (conversion.is_full()) return std::nullopt;
-  std::optional<yaml::YamlValue> root =
-      read_file(conversion, cluster.compose[file], static_cast<int>(file + 1), conversion.source.files.front());
-  if (!root || !is_usable(conversion, *root, conversion.source.files[file + 1])) return std::nullopt;
-  return to_long_form(conversion, *root) ? std::move(root) : std::nullopt;
+void drop_extensions(Conversion& conversion, yaml::YamlValue& root) {
+  const auto drop = [&](yaml::YamlValue& map, const std::string& path, bool of_volume) {
+    std::erase_if(map.entries, [&](const yaml::YamlField& entry) {
+      const bool goes = entry.key.starts_with("x-") && !(of_volume && entry.key == "x-cluster-spec");
+      if (goes) leave_out_extension(conversion, entry, path + entry.key);
+      return goes;
+    });
+  };
+  drop(root, "", false);
+  for (const std::string_view part : {"services", "networks", "volumes", "secrets", "configs"})
+    if (yaml::YamlValue* section = yaml::value_in(root, part))
+      for (yaml::YamlField& each : section->entries)
+        drop(each.value, fmt::format("{}.{}.", part, each.key), part == "volumes");
+}
+
+void leave_out_extension(Conversion& conversion, const yaml::YamlField& entry, const std::string& path) {
+  conversion.change(model::ComposeChange::Kind::left_out, entry.where, path,
+                    "docker stack deploy ignores it; the content of its anchors is kept where it is used");
+}
+
+std::optional<std::vector<yaml::YamlValue>> read_documents(Conversion& conversion, int file,
+                                                           const text::SourceRange& named_at) {
+  std::optional<std::string> text = conversion.is_full() ? std::nullopt : read_text_of(conversion, file, named_at);
+  if (!text) return std::nullopt;
+  std::vector<yaml::YamlValue> documents;
+  do {
+    std::optional<yaml::YamlValue> root = take_document(conversion, *text, file, named_at);
+    if (root && root->is_null() && !conversion.as_written) continue;  // Compose accepts a file with only comments.
+    if (!root || !is_usable(conversion, *root, conversion.source.files[at(file)])) return std::nullopt;
+    documents.push_back(std::move(*root));
+  } while (!text->empty());
+  return documents;
 }
 
 bool convert_to_long_form(Conversion& conversion, yaml::YamlValue& root) {
-  return is_within_limits(conversion, root) && to_long_form(conversion, root);
+  if (!is_within_limits(conversion, root)) return false;
+  if (conversion.as_written && conversion.is_given && !conversion.docker_refuses)
+    conversion.docker_refuses = is_refused_by_client(root);
+  drop_version(conversion, root);
+  drop_extensions(conversion, root);
+  if (!conversion.has_room(root.where, yaml::size_of(root))) return false;
+  if (conversion.as_written) {
+    drop_tags(root);
+    interpolate_as_deploy(conversion, root);
+  }
+  lengthen_pairs(conversion, root);
+  if (!conversion.as_written)
+    interpolate(conversion, root);  // The name and the value of a pair are separate texts now.
+  lengthen(conversion, root);
+  if (conversion.is_full()) return false;
+  settle_types(conversion, root);
+  return true;
 }
 
 }  // namespace planner::compose

@@ -113,18 +113,18 @@ void rewrite_network_mode(Conversion& conversion, yaml::YamlField& service, yaml
   if (mode->text.empty() || mode->text == "default" || mode->text == "bridge")
     return conversion.rewritten(*mode, path, "becomes the stack's own network");
   if (mode->text == "none")
-    return conversion.error(*mode, path,
-                            "none: Swarm has no such network, and connects every service to one of the stack",
-                            "use a separate network with internal: true that no other service joins");
+    return conversion.beyond_swarm(*mode, path,
+                                   "none: Swarm has no such network, and connects every service to one of the stack",
+                                   "use a separate network with internal: true that no other service joins");
   if (mode->text != "host" && mode->text.find_first_of(":$") == std::string::npos)
-    return conversion.error(
+    return conversion.beyond_swarm(
         *mode, path,
         fmt::format("docker stack deploy ignores it, so the service would not join the network {}", mode->text),
         "name it under networks, and declare it there as external: true");
   if (mode->text != "host")
-    return conversion.error(*mode, path,
-                            fmt::format("{}: in Swarm two services cannot share a network namespace", mode->text),
-                            "connect both to one network and use their service names");
+    return conversion.beyond_swarm(
+        *mode, path, fmt::format("{}: in Swarm two services cannot share a network namespace", mode->text),
+        "connect both to one network and use their service names");
   on_host.insert(service.key);
   join_host_network(conversion, service, networks, *mode);
   conversion.rewritten(*mode, path, "becomes the node's network host");

@@ -15,6 +15,7 @@
 #include "planner/base/docker/short_syntax.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/checksums.hpp"
+#include "planner/base/text/word_list.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/input/compose/steps.hpp"
 #include "planner/input/stackfile/read_service.hpp"
@@ -94,7 +95,7 @@ void Rewriter::put(yaml::YamlValue& map, std::string_view key, yaml::YamlValue v
 void Rewriter::move_to_resources(std::string_view from, std::string_view part, std::string_view to) {
   std::optional<yaml::YamlValue> value = to == "pids" ? take_settled(from) : take_scalar(from);
   if (!value) return;
-  if (value->text == "0" || value->text == "-1") return;  // no limit
+  if (value->text == "-1" || (value->text == "0" && !value->open)) return;  // no limit
   if (to != "pids") value->is_text = true;
   put(resources(part), to, std::move(*value), from, fmt::format("deploy.resources.{}.{}", part, to));
 }
@@ -153,9 +154,9 @@ void Rewriter::rewrite_quota() {
 
 void Rewriter::rewrite_scale() {
   std::optional<yaml::YamlValue> value = take_scalar("scale");
-  if (value)
-    put(yaml::mapping_in(service, "deploy"), "replicas", yaml::new_plain(value->text, *value), "scale",
-        "deploy.replicas");
+  if (!value) return;
+  value->is_text = false;
+  put(yaml::mapping_in(service, "deploy"), "replicas", std::move(*value), "scale", "deploy.replicas");
 }
 
 /// Nodes with x86_64 run images for 386 too, and a constraint cannot accept both architectures.
@@ -163,7 +164,7 @@ void Rewriter::rewrite_platform() {
   const std::optional<yaml::YamlValue> value = take_scalar("platform");
   if (!value) return;
   const std::string here = path + ".platform";
-  fix_variables(conversion, *value, value->text, here);
+  fix_variables(conversion, *value, docker::names_in_text(value->text), here);
   const std::optional<std::string> text =
       docker::holds_variable(value->text) ? docker::default_of(value->text) : value->text;
   const std::optional<docker::Platform> platform = text ? docker::parse_platform(*text) : std::nullopt;
@@ -192,6 +193,7 @@ void Rewriter::rewrite_entrypoint() {
                          ? value->items.empty()
                          : value->is_scalar() && value->text.find_first_not_of(" \t\n") == std::string::npos;
   if (!empty) return;
+  fix_value(conversion, *value, path + ".entrypoint");
   yaml::YamlValue list = yaml::new_sequence(*value);
   list.items.push_back(yaml::new_text("", *value));
   conversion.rewritten(*value, path + ".entrypoint",
@@ -203,9 +205,12 @@ void Rewriter::rewrite_entrypoint() {
 void Rewriter::keep_hashes(std::string_view key) {
   yaml::YamlValue* line = yaml::value_in(service, key);
   if (line == nullptr || !line->is_scalar()) return;
-  std::string kept = docker::escape_hashes(line->text, conversion.values());
+  std::string kept = docker::escape_hashes(line->text, {});
   if (kept == line->text || !docker::split_words(kept)) return;  // Compose refuses a quote that does not close.
   line->text = std::move(kept);
+  if (const auto open = line->open)
+    set_open_parts(conversion, *line,
+                   docker::parts_in(docker::escape_hashes(docker::print_template(open->parts), open->scope->known)));
   conversion.rewritten(*line, fmt::format("{}.{}", path, key),
                        "a word that begins with # is escaped: docker stack deploy would cut the command there");
 }
@@ -239,8 +244,9 @@ void Rewriter::rewrite_tmpfs() {
   for (const yaml::YamlValue& item : value->items) {
     const std::vector<std::string> parts = docker::split_template(item.text, ':');
     if (!item.text.starts_with('/') && !docker::holds_variable(item.text)) {
-      conversion.left_out(item, path + ".tmpfs",
-                          fmt::format("\"{}\" is not an absolute path: engines refuse the mount", item.text));
+      conversion.lost(item, path + ".tmpfs",
+                      fmt::format("\"{}\" is not an absolute path: engines refuse the mount", item.text),
+                      fmt::format("the tmpfs {} of {}", item.text, path));
       continue;
     }
     yaml::YamlValue options = yaml::new_text(parts.size() > 1 ? parts[1] : "", item);
@@ -258,11 +264,12 @@ void Rewriter::rewrite_tmpfs() {
           option.starts_with("size=") ? docker::docker_size(option.substr(5)) : std::nullopt;
       if (size)
         yaml::set(yaml::mapping_in(mount, "tmpfs"), "size", yaml::new_plain(fmt::format("{}", *size), item));
-      else
+      else if (!text::is_listed(option, " nodev noexec nosuid rw "))  // Every tmpfs of Swarm has these.
         lost += (lost.empty() ? "" : ", ") + option;
     }
     if (!lost.empty())
-      conversion.left_out(item, path + ".tmpfs", fmt::format("the options {}, which Swarm does not have", lost));
+      conversion.lost(item, path + ".tmpfs", fmt::format("the options {}, which Swarm does not have", lost),
+                      fmt::format("{} on the tmpfs {} of {}", lost, parts[0], path));
     conversion.rewritten(item, path + ".tmpfs", "becomes volumes: type: tmpfs");
     add_to_list(service, "volumes", std::move(mount));
   }
@@ -330,9 +337,10 @@ void Rewriter::keep_braces() {
   yaml::YamlValue* environment = yaml::value_in(service, "environment");
   if (environment == nullptr) return;
   const auto keep = [&](yaml::YamlValue& value) {
-    if (conversion.keeps_variables() && docker::holds_variable(value.text)) return;  // The deploy does it.
     std::string escaped = docker::escape_braces(value.text);
     if (escaped == value.text) return;
+    // The deploy escapes an open text, after it has filled in the values.
+    if (!value.open && docker::holds_variable(value.text)) set_open_parts(conversion, value, open_parts(value));
     value.text = std::move(escaped);
     value.is_text = true;
     conversion.rewritten(value, path + ".environment",

@@ -78,7 +78,9 @@ void Settler::value(yaml::YamlValue& value, const docker::ComposeKey& key, const
   if (conversion_.on_hosts && value.is_scalar() && (key.value.shapes & scalars) != 0 && !is_text_in_spec)
     return;  // Compose converts it
   const auto fits = [&] { return (docker::shapes_of(value, key) & key.value.shapes) != 0 || make_fit(value, key); };
+  const bool takes_variable = (key.value.shapes & docker::kText) != 0 || key.value.has(docker::kCast);
   if (!fits()) conversion_.use_default(value, path);
+  if (value.is_scalar() && value.open && !takes_variable) fix_value(conversion_, value, path);
   if (!fits() && key.value.has(docker::kNoReal) && docker::shapes_of(value, key) == docker::kNumber)
     return conversion_.error(value, path, "it must be a whole number, without a point or an exponent", "");
   if (!fits() && value.is_scalar() && (key.value.shapes & docker::kList) != 0 && !docker::holds_variable(value.text))
@@ -109,6 +111,7 @@ void Settler::mapping(yaml::YamlValue& map, std::string_view table, const std::s
     if (key == nullptr) return true;
     if (key->treatment != docker::Treatment::taken) return false;  // other steps handle it, whatever its type
     if (entry.value.tag == "!reset") return false;                 // merging removes the key, whatever its value
+    if (entry.value.is_null() && !conversion_.as_written && is_replaced_whole(*key)) return false;  // and so does null
     if (entry.value.is_null() && (key->value.shapes & docker::kNull) == 0) return true;
     if (key->path != "services.*.env_file") value(entry.value, *key, here);
     return false;

@@ -75,7 +75,7 @@ bool merge_spec(Conversion& conversion, yaml::YamlValue& root, const model::Clus
       KeyInService(services.entries.back().value, "deploy.replicas").remove();
   }
   if (!convert_to_long_form(conversion, over)) return false;
-  merge_compose(root, std::move(over));
+  merge_compose(root, std::move(over), &conversion);
   for (const model::Service& service : cluster.services) {
     yaml::YamlValue& merged = yaml::mapping_in(yaml::mapping_in(root, "services"), service.name);
     drop_replaced_rivals(merged);

@@ -13,26 +13,42 @@
 
 namespace planner::compose {
 
-/// Reads one of cluster.compose and runs the steps for each file. Returns nullopt after reporting an error.
-std::optional<yaml::YamlValue> read_long_form(Conversion& conversion, const model::Cluster& cluster, std::size_t file);
+/// Reads a file of Conversion::source, and returns its documents as they are written. `named_at` is the position that
+/// names the file. A file that is deployed as written has one document. Returns nullopt after reporting an error.
+std::optional<std::vector<yaml::YamlValue>> read_documents(Conversion& conversion, int file,
+                                                           const text::SourceRange& named_at);
 
-/// Runs the same steps on a tree that is already read. Returns false if it is too large.
+/// Runs the steps for each document. Returns false if it is too large.
 bool convert_to_long_form(Conversion& conversion, yaml::YamlValue& root);
+
+/// Reads the files of a stack into one tree, as `docker compose config` prints it. Returns nullopt after reporting an
+/// error.
+std::optional<yaml::YamlValue> read_project(Conversion& conversion, const model::Cluster& cluster,
+                                            const model::StackSource& stack);
 
 /// Merges the tables of the spec into `root` like an override file. Returns false after an error.
 bool merge_spec(Conversion& conversion, yaml::YamlValue& root, const model::Cluster& cluster,
                 const model::StackSource& stack);
 
-/// For each file: remove x-… keys, replace or convert variables, convert short forms to long ones, and values to the
-/// types that deploy accepts.
+/// For each document: remove x-… keys, convert short forms to long ones, give variables their values, and convert
+/// values to the types that deploy accepts. `interpolate_as_deploy` is for a file that is deployed as written.
 void drop_extensions(Conversion& conversion, yaml::YamlValue& root);
 void leave_out_extension(Conversion& conversion, const yaml::YamlField& entry, const std::string& path);
+void lengthen_pairs(Conversion& conversion, yaml::YamlValue& root);
 void interpolate(Conversion& conversion, yaml::YamlValue& root);
+void interpolate_as_deploy(Conversion& conversion, yaml::YamlValue& root);
 void lengthen(Conversion& conversion, yaml::YamlValue& root);
 void settle_types(Conversion& conversion, yaml::YamlValue& root);
 
-/// Merges `over` into `base` as docker compose does; values of `over` win.
-void merge_compose(yaml::YamlValue& base, yaml::YamlValue over);
+/// Merges `over` into `base` as docker compose does; values of `over` win. `conversion` learns of the variables whose
+/// values decide the merge, and may be null.
+void merge_compose(yaml::YamlValue& base, yaml::YamlValue over, Conversion* conversion = nullptr);
+/// Does the same for two definitions of the service `name`.
+void merge_service(Conversion& conversion, const std::string& name, yaml::YamlValue& base, yaml::YamlValue over);
+/// Removes the keys that `over` resets or overrides, and merges nothing.
+void remove_replaced(yaml::YamlValue& base, const yaml::YamlValue& over);
+/// Returns true if a later value of the key takes the place of an earlier one, even if it is a list or null.
+bool is_replaced_whole(const docker::ComposeKey& key);
 
 /// Reads the files of a stack into one tree, as `docker stack config` prints it. Returns nullopt after reporting an
 /// error.
@@ -53,11 +69,17 @@ void check_defined(Conversion& conversion, const yaml::YamlValue& root);
 
 /// For the merged files: convert env_file to environment, and convert or remove the keys that deploy ignores.
 void read_env_files(Conversion& conversion, yaml::YamlValue& root);
+void read_label_files(Conversion& conversion, yaml::YamlValue& root);
 model::DotEnv find_dot_env(Conversion& conversion, const yaml::YamlValue& services);
 void rewrite_services(Conversion& conversion, yaml::YamlValue& root);
-void expect_secrets_of_variables(Conversion& conversion, yaml::YamlValue& root);
+void take_inline_objects(Conversion& conversion, yaml::YamlValue& root);
 void drop_ignored_keys(Conversion& conversion, yaml::YamlValue& root);
 void rewrite_objects(Conversion& conversion, yaml::YamlValue& root, model::ComposeObjects& objects);
+
+/// Ends the name of a secret or config with the digest of its content, and returns the name. The open text of a
+/// secret's name stays as the user wrote it, because a digest lets a reader test guesses of a password.
+yaml::YamlValue& add_digest_to_name(Conversion& conversion, yaml::YamlField& object, std::string_view kind,
+                                    const std::string& digest, const yaml::YamlValue& at);
 
 /// Replaces the bind mounts of `paths` with configs. It runs before rewrite_objects, which names them.
 void mount_as_configs(Conversion& conversion, yaml::YamlValue& root, std::span<const model::ComposeFile> paths);
@@ -78,23 +100,34 @@ void finish_for_hosts(yaml::YamlValue& root, const model::Cluster& cluster);
 /// Compose sets this variable to the name of the project.
 inline constexpr std::string_view kProjectVariable = "COMPOSE_PROJECT_NAME";
 
-/// Returns the values of the stack's env files and of the command line, which win. The shell that deploys may set
-/// further variables, unless the command line gives both the stack and all of its values.
-model::StackInput resolve_variables(Conversion& conversion, const model::StackSource& stack,
-                                    const model::InputFiles& given);
+/// Sets the variables of the conversion: those of the stack's env files, and of the command line, which win. The shell
+/// that deploys may set further ones, unless the command line gives both the stack and all of its values. Returns the
+/// env files.
+std::vector<model::EnvSource> resolve_variables(Conversion& conversion, const model::StackSource& stack);
+
+/// Returns the variables of an included project: those of `outer`, and the others of its env files.
+Scope scope_of_included(Conversion& conversion, const Scope& outer, std::span<const model::ComposeFile> env_files);
 
 /// Runs the step `interpolate` on one text.
 void interpolate_text(Conversion& conversion, yaml::YamlValue& value, const std::string& path);
 
-/// Sets `value` to the text of a compose file that has these parts, as Conversion::mode says.
-void settle_template(Conversion& conversion, yaml::YamlValue& value, const docker::Template& parts,
-                     const std::string& path);
+/// Sets the text of `value` to what the verdict takes for these parts. Their variables have no values.
+void set_unknown(Conversion& conversion, yaml::YamlValue& value, const docker::Template& parts,
+                 const std::string& path);
 
 /// These set `value` to a text without variables, or to one in the grammar of deploy, and report what that loses.
 void set_evaluated(Conversion& conversion, yaml::YamlValue& value, const docker::Evaluated& evaluated,
                    const std::string& path);
 void set_for_deploy(Conversion& conversion, yaml::YamlValue& value, const docker::Template& parts,
                     const std::string& path);
+inline constexpr const char* kFormsOfDeploy =
+    "write ${NAME}, ${NAME:-default} or ${NAME:?message}, and $$ for a dollar";
+
+/// Returns the text of a scalar with all its variables, also those that have values.
+docker::Template open_parts(const yaml::YamlValue& value);
+
+/// Gives `value` an open text with these parts. What its present one says of its entry stays.
+void set_open_parts(const Conversion& conversion, yaml::YamlValue& value, docker::Template parts);
 
 /// Gives each name under `environment` that has no value the value of that variable, if it is known.
 void fill_bare_names(Conversion& conversion, yaml::YamlValue& root);
@@ -102,9 +135,12 @@ void fill_bare_names(Conversion& conversion, yaml::YamlValue& root);
 /// Returns true if the stack takes another form for another value of the setting, such as "services.db.volumes".
 bool decides_conversion(const Conversion& conversion, std::string_view path);
 
-/// Notes that the written stack depends on the present values of the variables in `text`, which is part of `setting`.
-void fix_variables(Conversion& conversion, const yaml::YamlValue& setting, std::string_view text,
+/// Notes that the written stack depends on the present values of these variables, which are part of `setting`.
+void fix_variables(Conversion& conversion, const yaml::YamlValue& setting, const model::VariableNames& names,
                    const std::string& path);
+
+/// Does that for all variables of `value`, whose present text then enters the written stack.
+void fix_value(Conversion& conversion, yaml::YamlValue& value, const std::string& path);
 
 /// Keeps those of the fixed variables whose settings no later file, step or table of the spec has replaced.
 void keep_fixed_variables(Conversion& conversion, const model::ComposeTree& tree);
@@ -123,11 +159,6 @@ void note_opened_ports(Conversion& conversion, const yaml::YamlValue& root);
 
 /// "data:/var/lib/data:ro" → type, source, target … Keeps an entry whose type depends on a variable.
 void lengthen_volumes(Conversion& conversion, yaml::YamlValue& service, const std::string& path);
-
-/// "K=V" → a mapping. Docker replaces variables in list items and not in the keys of a mapping; here all names are as
-/// in a list: $NAME is a variable, $$ a dollar.
-void lengthen_pairs(Conversion& conversion, yaml::YamlValue& map, std::string_view key, const std::string& path,
-                    bool null_if_bare);
 
 /// Makes the networks attachable on which Appwrite's orchestrator starts its containers.
 void open_networks_of_orchestrator(Conversion& conversion, yaml::YamlValue& root);

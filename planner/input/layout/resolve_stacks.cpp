@@ -31,7 +31,7 @@ model::StackSource& add_stack(Resolver& resolver, model::StackSource stack, cons
     resolver.decoder.refuse(
         files[text::kMostComposeFiles].where,
         fmt::format("the spec names {} compose files, at most {} are read", files.size(), text::kMostComposeFiles),
-        "merge them with docker compose config");
+        "name fewer files, and let one of them include the others");
   for (const Located<std::string>& file : files) {
     stack.files.push_back(cluster.compose.size());
     cluster.compose.push_back({path_in(resolver.spec, file), file.where, cluster.stacks.size()});

@@ -38,6 +38,7 @@ std::string deploy_variable(std::string_view name, std::string_view otherwise = 
 /// Returns the variable if it is the whole value, as in ${NAME} or ${NAME:-word}.
 std::optional<docker::TemplatePart> sole_variable(const model::Text& text) {
   std::optional<docker::Template> parts = text.has_variable() ? docker::parse_template(text.written) : std::nullopt;
+  if (text.open) parts = text.open->parts;
   if (!parts || parts->size() != 1 || parts->front().name.empty()) return std::nullopt;
   return std::move(parts->front());
 }
@@ -189,6 +190,7 @@ void ask_at_deploy(model::Service& service, const std::string& name, bool usable
   if (own == nullptr) return put_variable(service, name, deploy_variable(name, otherwise));
   const std::optional<docker::TemplatePart> variable = sole_variable(*own);
   if (!variable || variable->operation.ends_with('?') || (usable && own->is_assumed() && !(*own)->empty())) return;
+  if (own->how() == model::Given::fixed && !(*own)->empty()) return;  // The variable has its value already.
   put_variable(service, name, deploy_variable(variable->name, otherwise));
 }
 

@@ -21,7 +21,7 @@ void add_limits(yaml::YamlValue& map, const model::Service& service) {
 void add_short_ports(yaml::YamlValue& map, const model::Service& service) {
   yaml::YamlValue list = yaml::new_sequence();
   for (const model::PortMapping& port : service.ports)
-    if (!port.has_variable())
+    if (!port.is_open())
       list.items.push_back(yaml::new_text(port.published
                                               ? fmt::format("{}:{}/{}", *port.published, *port.target, *port.protocol)
                                               : fmt::format("{}/{}", *port.target, *port.protocol)));
@@ -32,7 +32,7 @@ void add_short_ports(yaml::YamlValue& map, const model::Service& service) {
 void add_files(yaml::YamlValue& map, std::string_view key, const std::vector<model::FileGrant>& grants) {
   yaml::YamlValue list = yaml::new_sequence();
   for (const model::FileGrant& grant : grants) {
-    if (grant.mode.has_variable()) continue;  // finish_service adds such a grant.
+    if (grant.mode.is_open()) continue;  // finish_service adds such a grant.
     yaml::YamlValue item = yaml::new_mapping();
     add_value(item, "source", grant.source);
     add_value(item, "target", grant.target);

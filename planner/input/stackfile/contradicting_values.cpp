@@ -64,6 +64,7 @@ void add_values_of(const model::Cluster& cluster, const model::Service& service,
                    std::vector<ContradictingValue>& found) {
   const model::Service of_spec = with_values_of_spec(cluster, service);
   model::Service converted = service;  // The spec replaces some values, such as the default of a variable.
+  for (model::Pair& each : converted.env) each.value.open.reset();  // It must not replace one that the user has set.
   if (!service.as_written) add_appwrite_environment(cluster, converted);
   for (const model::Pair& each : converted.env) {
     const model::Text* own = variable_of(service, *each.name);

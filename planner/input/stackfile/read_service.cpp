@@ -40,6 +40,7 @@ void read_word(const yaml::YamlValue* value, Text& word) {
   if (!read.is_given()) return;
   word = Text(text::lower_case(*read), read.where, read.how());
   word.written = value->text;
+  word.open = value->open;
 }
 
 model::Count read_count_at_key(const yaml::YamlField* field) {
@@ -175,6 +176,7 @@ void read_mounts(const yaml::YamlValue* list, std::vector<model::Mount>& mounts)
     model::Mount& mount = mounts.emplace_back();
     mount.where = item.where;
     mount.short_form = item.text;
+    mount.open = item.open;
     if (item.is_mapping())
       read_long_mount(item, mount);
     else if (!read_short_mount(mount))
@@ -286,9 +288,11 @@ std::vector<model::Pair> read_pairs(const yaml::YamlValue* pairs) {
   std::vector<model::Pair> result;
   if (pairs == nullptr) return result;
   result.reserve(pairs->entries.size() + pairs->items.size());
-  for (const auto& [key, where, value, comment] : pairs->entries)
+  for (const auto& [key, where, value, comment] : pairs->entries) {
     result.push_back(
         {read_text(key, where), value.is_scalar() ? read_text(docker::docker_text(value), value.where) : Text()});
+    result.back().value.open = value.open;
+  }
   for (const yaml::YamlValue& item : pairs->items) {
     if (!item.is_scalar()) continue;
     std::size_t equals = std::min(item.text.find('='), item.text.size());

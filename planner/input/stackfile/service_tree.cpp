@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "planner/base/docker/docker_values.hpp"
+#include "planner/base/docker/entry_lists.hpp"
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/base/yaml/yaml_scalar.hpp"
@@ -19,12 +20,10 @@ namespace {
 template <class T, class Fixed>
 void add_typed(yaml::YamlValue& map, std::string_view key, const model::Value<T>& value, Fixed fixed) {
   if (value.how() == model::Given::fixed)
-    yaml::add(map, key, fixed(*value));
+    yaml::add(map, key, fixed(*value)).open = value.open;
   else if (value.is_given())
-    yaml::add(map, key, yaml::new_plain(value.written));
+    yaml::add(map, key, yaml::new_plain(value.written)).open = value.open;
 }
-
-yaml::YamlValue text_value(const model::Text& text) { return yaml::new_text(docker::written_text(text)); }
 
 /// An item of a list keeps the position of the one that it was read from.
 yaml::YamlValue& append_item(yaml::YamlValue& list, yaml::YamlValue item, const text::SourceRange& where) {
@@ -44,10 +43,11 @@ yaml::YamlValue environment(const model::Service& service, bool late) {
   yaml::YamlValue list = yaml::new_sequence();
   bool second_part = false;
   for (const auto& [name, value] : service.env) {
-    second_part = second_part || !value.is_given();
-    if (second_part == late)
-      list.items.push_back(
-          yaml::new_text(docker::written_text(name) + (value.is_given() ? "=" + docker::written_text(value) : "")));
+    second_part = second_part || is_bare(value);
+    if (second_part != late) continue;
+    const std::string start = docker::written_text(name);
+    list.items.push_back(yaml::new_text(value.is_given() ? start + "=" + docker::written_text(value) : start));
+    list.items.back().open = docker::open_item(start, value.open);
   }
   return list;
 }
@@ -66,11 +66,11 @@ yaml::YamlValue healthcheck(const model::Healthcheck& health) {
 std::size_t run_of_ports(const std::vector<model::PortMapping>& ports, std::size_t first) {
   const model::PortMapping& begin = ports[first];
   std::size_t count = 1;
-  if (!begin.published || !begin.target || begin.mode != "ingress" || begin.has_variable()) return count;
+  if (!begin.published || !begin.target || begin.mode != "ingress" || begin.is_open()) return count;
   for (int next = 1; first + count < ports.size(); ++next, ++count) {
     const model::PortMapping& port = ports[first + count];
     if (port.published != *begin.published + next || port.target != *begin.target + next || port.mode != *begin.mode ||
-        port.protocol != *begin.protocol || port.has_variable())
+        port.protocol != *begin.protocol || port.is_open())
       break;
   }
   return count;
@@ -81,7 +81,7 @@ yaml::YamlValue port_list(const std::vector<model::PortMapping>& ports, bool lat
   yaml::YamlValue list = yaml::new_sequence();
   for (std::size_t i = 0; i < ports.size(); ++i) {
     const model::PortMapping& port = ports[i];
-    if (port.has_variable() != late) continue;
+    if (port.is_open() != late) continue;
     if (const std::size_t count = run_of_ports(ports, i); count >= worth_a_range) {
       i += count - 1;
       append_item(list,
@@ -102,16 +102,17 @@ yaml::YamlValue port_list(const std::vector<model::PortMapping>& ports, bool lat
 yaml::YamlValue mount_list(const std::vector<model::Mount>& mounts, bool late) {
   yaml::YamlValue list = yaml::new_sequence();
   for (const model::Mount& mount : mounts) {
-    if ((!mount.short_form.empty() || mount.read_only.has_variable()) != late) continue;
+    if ((!mount.short_form.empty() || mount.open || mount.read_only.is_open()) != late) continue;
     if (!mount.short_form.empty()) {
-      append_item(list, yaml::new_text(mount.short_form), mount.where);
+      append_item(list, yaml::new_text(mount.short_form), mount.where).open = mount.open;
       continue;
     }
     yaml::YamlValue& item = append_item(list, yaml::new_mapping(), mount.where);
+    item.open = mount.open;
     yaml::add(item, "type", text_value(mount.type));
     add_value(item, "source", mount.source);
     yaml::add(item, "target", text_value(mount.target));
-    if (late || *mount.read_only) add_typed(item, "read_only", mount.read_only, yaml::new_flag);
+    if (mount.read_only.is_open() || *mount.read_only) add_typed(item, "read_only", mount.read_only, yaml::new_flag);
     for (const yaml::YamlField& other : mount.other_keys) yaml::add(item, other.key, as_docker_reads(other.value));
   }
   return list;
@@ -121,7 +122,7 @@ yaml::YamlValue mount_list(const std::vector<model::Mount>& mounts, bool late) {
 yaml::YamlValue grant_list(const std::vector<model::FileGrant>& grants, bool late) {
   yaml::YamlValue list = yaml::new_sequence();
   for (const model::FileGrant& grant : grants) {
-    if (grant.mode.has_variable() != late) continue;
+    if (grant.mode.is_open() != late) continue;
     yaml::YamlValue& item = append_item(list, yaml::new_mapping(), grant.where);
     yaml::add(item, "source", text_value(grant.source));
     add_value(item, "target", grant.target);
@@ -136,6 +137,14 @@ yaml::YamlValue grant_list(const std::vector<model::FileGrant>& grants, bool lat
 
 }  // namespace
 
+bool is_bare(const model::Text& value) { return !value.is_given() || (value.open && value.open->is_bare); }
+
+yaml::YamlValue text_value(const model::Text& text) {
+  yaml::YamlValue value = yaml::new_text(docker::written_text(text));
+  value.open = text.open;
+  return value;
+}
+
 yaml::YamlValue texts(const std::vector<model::Text>& texts) {
   yaml::YamlValue list = yaml::new_sequence();
   for (const model::Text& text : texts) list.items.push_back(text_value(text));
@@ -143,7 +152,7 @@ yaml::YamlValue texts(const std::vector<model::Text>& texts) {
 }
 
 void add_value(yaml::YamlValue& map, std::string_view key, const model::Text& text) {
-  if (!model::is_blank(text)) yaml::add(map, key, text_value(text));
+  if (!model::is_blank(text) || text.open) yaml::add(map, key, text_value(text));
 }
 
 void add_value(yaml::YamlValue& map, std::string_view key, const model::Value<int>& number) {
@@ -160,7 +169,8 @@ void add_size(yaml::YamlValue& map, std::string_view key, const model::Count& by
 
 void add_cpus(yaml::YamlValue& map, std::string_view key, const model::Value<double>& cpus) {
   if (cpus.is_given())
-    yaml::add(map, key, yaml::new_text(cpus.how() == model::Given::fixed ? cpus_text(*cpus) : cpus.written));
+    yaml::add(map, key, yaml::new_text(cpus.how() == model::Given::fixed ? cpus_text(*cpus) : cpus.written)).open =
+        cpus.open;
 }
 
 yaml::YamlValue as_docker_reads(yaml::YamlValue value) {
@@ -205,12 +215,8 @@ void list_variable_names(yaml::YamlValue& map) {
   for (const std::string_view key : {"labels", "sysctls"}) {
     yaml::YamlValue* pairs = yaml::value_in(map, key);
     const auto has_dollar = [](const yaml::YamlField& entry) { return entry.key.find('$') != std::string::npos; };
-    if (pairs == nullptr || std::ranges::none_of(pairs->entries, has_dollar)) continue;
-    yaml::YamlValue list = yaml::new_sequence(*pairs);
-    for (const yaml::YamlField& entry : pairs->entries)
-      list.items.push_back(yaml::new_text(entry.value.text.empty() ? entry.key : entry.key + "=" + entry.value.text,
-                                          entry.value));  // a variable may hold both
-    *pairs = std::move(list);
+    if (pairs != nullptr && std::ranges::any_of(pairs->entries, has_dollar))
+      docker::make_list_of_entries(*pairs, docker::BareEntry::empty);  // A variable may hold the name and the value.
   }
 }
 

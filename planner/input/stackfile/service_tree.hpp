@@ -9,6 +9,12 @@
 
 namespace planner::stackfile {
 
+/// Returns true for the value of an entry of `environment` that was written as a name alone.
+bool is_bare(const model::Text& value);
+
+/// A text as a stack file has to say it. Like all values in this file, it keeps its open text.
+yaml::YamlValue text_value(const model::Text& text);
+
 /// A list of texts, as a stack file has to say them.
 yaml::YamlValue texts(const std::vector<model::Text>& texts);
 

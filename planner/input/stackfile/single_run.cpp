@@ -16,7 +16,7 @@ void set_once_label(model::Service& service) {
 /// Returns true if the user has asked for attempts without a limit, which the service no longer gets.
 bool limit_attempts(model::Service& service) {
   model::RestartPolicy policy = service.restart.value_or(model::RestartPolicy());
-  const bool has_limit = policy.max_attempts.has_variable() || *policy.max_attempts > 0;
+  const bool has_limit = policy.max_attempts.is_open() || *policy.max_attempts > 0;
   const bool asks_for_attempts = service.restart && policy.condition != "none";
   if (asks_for_attempts && has_limit) {
     policy.condition = {"on-failure", policy.condition.where};
@@ -29,7 +29,7 @@ bool limit_attempts(model::Service& service) {
 }
 
 bool has_one_completion(const model::Service& service) {
-  return service.mode == "replicated-job" && service.count() == 1 && !service.replicas.has_variable();
+  return service.mode == "replicated-job" && service.count() == 1 && !service.replicas.is_open();
 }
 
 }  // namespace

@@ -38,7 +38,8 @@ yaml::YamlValue policy(const model::UpdatePolicy& update) {
   add_value(map, "failure_action", update.failure_action);
   add_value(map, "monitor", update.monitor);
   if (const model::Value<double>& ratio = update.max_failure_ratio; ratio || ratio.has_variable())
-    yaml::add(map, "max_failure_ratio", ratio.has_variable() ? yaml::new_text(ratio.written) : yaml::new_real(*ratio));
+    yaml::add(map, "max_failure_ratio", ratio.has_variable() ? yaml::new_text(ratio.written) : yaml::new_real(*ratio))
+        .open = ratio.open;
   add_value(map, "order", update.order);
   return map;
 }
@@ -75,11 +76,11 @@ yaml::YamlValue placement(const model::Service& each) {
   yaml::YamlValue preferences = yaml::new_sequence();
   for (const model::Text& preference : each.preferences) {
     yaml::YamlValue item = yaml::new_mapping();
-    yaml::add(item, "spread", yaml::new_text(docker::written_text(preference)));
+    yaml::add(item, "spread", text_value(preference));
     preferences.items.push_back(std::move(item));
   }
   yaml::add_if_any(map, "preferences", std::move(preferences));
-  if (each.max_per_node != 0 || each.max_per_node.how() != model::Given::fixed)
+  if (each.max_per_node != 0 || each.max_per_node.how() != model::Given::fixed || each.max_per_node.open)
     add_value(map, "max_replicas_per_node", each.max_per_node);
   return map;
 }

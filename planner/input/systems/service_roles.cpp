@@ -265,7 +265,9 @@ void RoleFinder::add_bound_members(std::size_t user, const std::set<std::size_t>
 void RoleFinder::add_routes(std::size_t proxy) {
   const auto [found, fresh] = routed_.try_emplace(proxy_program(*services_[proxy].service));
   for (std::size_t i = 0; fresh && i < services_.size(); ++i)
-    if (asks_for_requests(*services_[i].service, found->first)) found->second.push_back(i);
+    if (asks_for_requests(*services_[i].service, found->first) ||
+        asks_for_requests({.labels = services_[i].container_labels}, found->first))
+      found->second.push_back(i);
   for (const std::size_t other : found->second)
     roles_.of[proxy].routes.push_back(services_[other].service->declared_name());
 }

@@ -32,9 +32,9 @@ std::string command_that_creates(const Check& check, const ObjectKey& key) {
   for (const RequestedStack& stack : request.stacks)
     if (declares(stack, key)) return request.command + " " + stack.name;
   const std::string name = text::shell_word(key.second);
-  if (key.first == "secret" && request.spec && request.spec->secret_variables.contains(key.second))
-    return fmt::format("printf %s \"${}\" | docker secret create {} -", request.spec->secret_variables.at(key.second),
-                       name);
+  for (const RequestedStack& stack : request.stacks)
+    if (const auto variable = stack.lacking_variables.find(key); variable != stack.lacking_variables.end())
+      return fmt::format("Give the variable {} a value, in your shell or in an env file.", variable->second);
   if (key.first != "network") return fmt::format("docker {} create {} FILE", key.first, name);
   const bool has_mtu = request.spec && request.spec->mtu;
   return fmt::format("docker network create --driver overlay {}{}",

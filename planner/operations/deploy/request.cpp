@@ -9,7 +9,6 @@
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/base64.hpp"
 #include "planner/base/text/nearest.hpp"
-#include "planner/input/stackfile/secret_variables.hpp"
 
 namespace planner::deploy {
 namespace {
@@ -41,6 +40,8 @@ void add_recorded(RequestedStack& stack, const std::vector<Recorded>& requests) 
   for (auto& [name, entry] : by_name) {
     auto& [json, request] = entry;
     if (request->kind != "service") {
+      if (const auto content = stack.contents.find({request->kind, name}); content != stack.contents.end())
+        json["Data"] = text::to_base64(content->second);
       stack.objects.push_back({request->kind, name, share(std::move(json))});
       continue;
     }
@@ -79,7 +80,6 @@ std::string service_meant(const Request& request, const std::string& name) {
 SpecFacts facts_of_spec(const std::string& file, const model::Cluster& cluster, const stackfile::Stack& stack) {
   const model::Topology& topology = cluster.topology;
   SpecFacts spec{file, cluster.swarm_id};
-  spec.secret_variables = stackfile::variables_of_secrets(cluster);
   const std::vector<std::string> levels = model::level_labels(topology);
   for (const model::PoolIndex pool : topology.pools.indices())
     for (const auto& [key, value] : model::labels_of_pool(topology, pool, levels)) spec.labels.insert(key);

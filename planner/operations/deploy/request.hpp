@@ -55,6 +55,11 @@ struct RequestedStack {
   bool allows_plain_overlays = false;        // A comment lets its services use them between public addresses.
   std::map<std::string, Stage> stages = {};  // by the key of the service; empty if there is only one
 
+  /// These objects have no file, so the client's request for them is empty.
+  std::map<ObjectKey, std::string> contents = {};
+  /// The deploy would create each of these objects from this variable, if it had a value.
+  std::map<ObjectKey, std::string> lacking_variables = {};
+
   // add_recorded fills the rest, only for the stacks that the deploy needs.
   bool is_recorded = false;
   std::vector<RequestedService> services = {};  // sorted by name
@@ -82,7 +87,6 @@ struct SpecFacts {
   std::set<std::string> members = {};  // These services are members of a data quorum.
   bool has_one_zone = false, has_one_region = false;
   std::optional<int> mtu = {};
-  std::map<std::string, std::string> secret_variables = {};  // Compose takes the secret with this name from this one.
 };
 
 SpecFacts facts_of_spec(const std::string& file, const model::Cluster& cluster, const stackfile::Stack& stack);

@@ -38,7 +38,7 @@ std::vector<text::Finding> refuse_steps(const Opened& opened, std::string_view f
           "an env_file of " + service.name + " cannot be read, and it may make that service a member of a cluster",
           "run this command where the file is");
   for (const model::StackSource& stack : opened.cluster->stacks)
-    if (env_files == EnvFiles::required && stack.input && stack.input->lacks_env_file)
+    if (env_files == EnvFiles::required && stack.input && !stack.input->scope->absent_file.empty())
       return refusal("an env_file of the stack " + stack.name + " is not there, and it may change what the stack runs",
                      "run this command where the file is");
   if (opened.dump && live::lacks_leader(*opened.dump))

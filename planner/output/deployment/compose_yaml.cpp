@@ -10,6 +10,7 @@
 #include <tuple>
 #include <utility>
 
+#include "planner/base/docker/entry_lists.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/yaml/print_yaml.hpp"
@@ -17,8 +18,6 @@
 #include "planner/input/stackfile/appwrite_services.hpp"
 #include "planner/input/stackfile/read_service.hpp"
 #include "planner/input/stackfile/service_tree.hpp"
-#include "planner/output/deployment/listed_stacks.hpp"
-#include "planner/output/deployment/open_stack.hpp"
 #include "planner/output/deployment/service_files.hpp"
 #include "planner/output/deployment/written_stack.hpp"
 #include "planner/output/report/story/yaml_head.hpp"
@@ -111,11 +110,8 @@ yaml::YamlValue tree_of(const stackfile::Stack& stack, bool (*runs)(const model:
 /// because Compose replaces variables in list items but not in the keys of a map.
 yaml::YamlValue with_environment(const model::Cluster& cluster, const yaml::YamlField& entry) {
   yaml::YamlValue keys = entry.value;
-  yaml::YamlValue list = yaml::new_sequence();
-  for (const yaml::YamlField& each : yaml::mapping_in(keys, "environment").entries)
-    list.items.push_back(yaml::new_text(each.value.is_null() ? each.key : each.key + "=" + each.value.text));
-  yaml::set(keys, "environment", std::move(list));
-  model::Service service = stackfile::read_service({entry.key, entry.where, keys});
+  model::Service service = stackfile::read_service(entry);
+  docker::make_list_of_entries(yaml::mapping_in(keys, "environment"), docker::BareEntry::null);
   if (stackfile::reads_appwrite_database(service) || stackfile::is_executor(service)) {
     stackfile::add_appwrite_environment(cluster, service);
     if (!service.env.empty()) yaml::set(keys, "environment", *stackfile::container_tree(service).get("environment"));
@@ -146,7 +142,8 @@ void take_compose_files(yaml::YamlValue& document, const model::Cluster& cluster
       if (section.key == "services") continue;
       yaml::YamlValue& objects = yaml::mapping_in(document, section.key);
       const yaml::YamlValue* ours = section.key == "networks" ? objects.get(each.key) : nullptr;
-      const bool has_mtu = ours != nullptr && each.value.find("external") == nullptr && each.value.find("driver") == nullptr;
+      const bool has_mtu =
+          ours != nullptr && each.value.find("external") == nullptr && each.value.find("driver") == nullptr;
       yaml::YamlValue definition = has_mtu ? *ours : yaml::new_mapping();
       if (each.value.is_mapping()) stackfile::join(definition, each.value);
       stackfile::list_variable_names(yaml::set(objects, each.key, std::move(definition)));
@@ -194,12 +191,7 @@ yaml::YamlValue compose_tree(const rules::Facts& facts) {
   return document;
 }
 
-HostFile open_compose_file(const report::Report& report) {
-  const model::Cluster cluster = cluster_with_variables(report.facts);
-  yaml::YamlValue document = tree_of(stackfile::make_stack(cluster), runs_here);
-  take_compose_files(document, cluster, true);
-  return {head(report.facts), std::move(document)};
-}
+HostFile open_compose_file(const report::Report& report) { return {head(report.facts), compose_tree(report.facts)}; }
 
 Yaml emit_compose_yaml(const report::Report& report) { return written_file(report, open_compose_file(report)); }
 
@@ -211,40 +203,16 @@ std::string missing_edge_yaml(const model::Cluster& cluster) {
   return any ? "" : "no edge has a service host";
 }
 
-namespace {
-
-/// With several stacks, the services have their names in the Swarm, and take only their texts from the open stacks.
-stackfile::Stack all_stacks_with_variables(const report::Report& report) {
-  if (!report.facts.cluster.lists_stacks()) return stack_with_variables(report.facts);
-  std::map<std::string, model::Service> open;
-  for (const model::StackSource& source : report.facts.cluster.stacks)
-    if (source.content && source.input->open)
-      for (const model::Service& service : stack_with_variables(report_on_stack(report, source).facts).services)
-        open.emplace(stackfile::deployed_name(source.prefix, service.declared_name()), service);
-  stackfile::Stack stack = report.facts.stack;
-  for (model::Service& service : stack.services)
-    if (const auto found = open.find(service.declared_name()); found != open.end()) {
-      const auto texts = [](model::Service& of) {
-        return std::tie(of.image, of.entrypoint, of.command, of.env, of.healthcheck, of.labels, of.other_keys);
-      };
-      texts(service) = texts(found->second);
-    }
-  return stack;
-}
-
-}  // namespace
-
 HostFile open_edge_file(const report::Report& report) {
-  const stackfile::Stack stack = at_edges(all_stacks_with_variables(report));
+  const stackfile::Stack stack = at_edges(report.facts.stack);
   std::vector<std::string> lines = report::head_lines(report.facts);
-  lines.push_back(line_of_ports(at_edges(report.facts.stack).services));
+  lines.push_back(line_of_ports(stack.services));
   lines.emplace_back(
       "For one service host of an edge: docker compose -f edge.yml up -d, which services.sh does on each.");
   if (!stack.secrets.empty() || !stack.configs.empty())
     lines.emplace_back("Put the files of secrets and configs into the folders secrets and configs first.");
   yaml::YamlValue document = tree_of(stack, [](const model::Service&) { return true; });
-  if (report.facts.cluster.control == model::Control::decentralized)
-    take_compose_files(document, cluster_with_variables(report.facts), false);
+  take_compose_files(document, report.facts.cluster, false);
   return {std::move(lines), std::move(document)};
 }
 

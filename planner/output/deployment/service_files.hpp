@@ -16,10 +16,13 @@ Terminal emit_stack_changes(const report::Report& report);  // how compose files
 Yaml emit_compose_yaml(const report::Report& report);       // one service host of a decentralized plan
 Yaml emit_edge_yaml(const report::Report& report);          // one service host of an edge
 
+/// Prints the stack with the values that are known, for a rehearsal.
+std::string emit_judged_stack(const report::Report& report);
+
 /// The content of compose.yml, as it was judged.
 yaml::YamlValue compose_tree(const rules::Facts& facts);
 
-/// A file of the service hosts, with its variables in the grammar of Compose.
+/// A file of the service hosts, whose values keep their open texts.
 struct HostFile {
   std::vector<std::string> head;
   yaml::YamlValue tree;
@@ -55,5 +58,8 @@ bool reads_files(const stackfile::Stack& stack);
 /// Returns the names of objects that must exist before the deploy: those that are external or not defined.
 std::vector<std::string> expected_objects(const std::vector<std::string>& names,
                                           const std::vector<yaml::YamlField>& definitions);
+
+/// Returns the same for the secrets or configs (`kind`) of the stacks, without those that swarmplan deploy creates.
+std::vector<std::string> objects_to_create(const rules::Facts& facts, std::string_view kind);
 
 }  // namespace planner::deployment

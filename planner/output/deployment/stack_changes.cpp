@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <set>
 
 #include "planner/base/docker/image_name.hpp"
 #include "planner/base/docker/read_value.hpp"
@@ -63,6 +64,20 @@ std::vector<std::string> expected_objects(const std::vector<std::string>& names,
   return missing;
 }
 
+std::vector<std::string> objects_to_create(const rules::Facts& facts, std::string_view kind) {
+  const stackfile::Stack& stack = facts.stack;
+  std::set<text::SourceRange> created;
+  for (const model::StackSource& source : facts.cluster.stacks)
+    if (source.input)
+      for (const model::InlineObject& object : source.input->outside.inline_objects)
+        if (object.kind == kind) created.insert(object.definition.where);
+  const std::vector<yaml::YamlField>& definitions =
+      kind == "secret" ? stack.definitions.secrets : stack.definitions.configs;
+  std::vector<std::string> names = kind == "secret" ? stack.secrets : stack.configs;
+  for (const yaml::YamlField& definition : definitions)
+    if (created.contains(definition.value.where)) std::erase(names, definition.key);
+  return expected_objects(names, definitions);
+}
 namespace {
 
 /// "delay: 10s, monitor: 30s": the parts of a policy that nobody wrote.
@@ -128,9 +143,9 @@ std::vector<AddedSetting> added_settings(const model::Cluster& cluster, const st
 Terminal emit_stack_changes(const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
   if (cluster.compose.empty() && cluster.changes.empty())
-    return terminal_lines(
-        with_notes("The spec defines all services and names no compose file.\n" + additions(cluster, report.facts.stack),
-                   report.facts.stack));
+    return terminal_lines(with_notes(
+        "The spec defines all services and names no compose file.\n" + additions(cluster, report.facts.stack),
+        report.facts.stack));
   std::string out =
       fmt::format("{}: {}\n", text::visible_text(report.facts.file), changes_in_short(cluster, report.facts.stack));
   for (const model::ComposeChange& change : cluster.changes)

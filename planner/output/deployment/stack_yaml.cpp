@@ -11,6 +11,7 @@
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/output/deployment/listed_stacks.hpp"
 #include "planner/output/deployment/service_files.hpp"
+#include "planner/output/deployment/stack_settings.hpp"
 #include "planner/output/deployment/written_stack.hpp"
 #include "planner/output/report/story/yaml_head.hpp"
 
@@ -23,9 +24,14 @@ std::vector<std::string> names_of(const std::vector<model::ComposeFile>& files) 
   return names;
 }
 
-bool names_external(const stackfile::Stack& stack) {
-  return !expected_objects(stack.secrets, stack.definitions.secrets).empty() ||
-         !expected_objects(stack.configs, stack.definitions.configs).empty();
+/// Docker alone takes a secret or config only from a file.
+void add_inline_objects(const rules::Facts& facts, std::vector<std::string>& lines) {
+  std::vector<std::string> names;
+  for (const model::InlineObject& object : input_of(facts.cluster).outside.inline_objects)
+    names.push_back(fmt::format("the {} {}", object.kind, object.key));
+  if (!names.empty())
+    lines.push_back(
+        fmt::format("swarmplan deploy creates {}, which Docker alone expects to exist.", text::enumerate(names)));
 }
 
 std::vector<std::string> head(const rules::Facts& facts, const WrittenStack& written) {
@@ -38,11 +44,11 @@ std::vector<std::string> head(const rules::Facts& facts, const WrittenStack& wri
     lines.emplace_back(reads_files(facts.stack)
                            ? "To use Docker alone, run this in the folder of the spec, where relative paths begin:"
                            : "To use Docker alone, run this on a manager:");
-    lines.push_back(reads_files(facts.stack)
-                        ? fmt::format("  docker stack deploy{} -c - {} < {}, with the path of this file",
-                                      login_option(facts.stack), facts.stack.name, file)
-                        : fmt::format("  docker stack deploy{} -c {} {}", login_option(facts.stack), file,
-                                      facts.stack.name));
+    lines.push_back(
+        reads_files(facts.stack)
+            ? fmt::format("  docker stack deploy{} -c - {} < {}, with the path of this file", login_option(facts.stack),
+                          facts.stack.name, file)
+            : fmt::format("  docker stack deploy{} -c {} {}", login_option(facts.stack), file, facts.stack.name));
   }
   for (std::string& line : variables_note(facts, written)) lines.push_back(std::move(line));
   if (!facts.cluster.compose.empty())
@@ -53,8 +59,9 @@ std::vector<std::string> head(const rules::Facts& facts, const WrittenStack& wri
   lines.emplace_back(
       "By default an update replaces one task at a time, 10s apart, and stops the old task first. Swarm");
   lines.emplace_back("watches each new task for 30s and rolls back if one fails.");
-  if (names_external(facts.stack))
+  if (!objects_to_create(facts, "secret").empty() || !objects_to_create(facts, "config").empty())
     lines.emplace_back("The secrets and configs named at the end must exist before it is deployed.");
+  add_inline_objects(facts, lines);
   return lines;
 }
 
@@ -90,6 +97,10 @@ yaml::YamlValue with_update_notes(yaml::YamlValue tree, const UpdateNotes& notes
 }
 
 }  // namespace
+
+std::string emit_judged_stack(const report::Report& report) {
+  return yaml_document(judged_stack(report.facts).tree).text();
+}
 
 Yaml emit_stack_yaml(const report::Report& report) {
   WrittenStack written = written_stack(report.facts);

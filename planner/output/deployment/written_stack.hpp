@@ -22,7 +22,10 @@ struct WrittenStack {
 /// The facts are those of one stack.
 WrittenStack written_stack(const rules::Facts& facts);
 
-/// Does the same for the `open` tree of a file that Compose reads on a service host.
+/// Has the values that are known in place of their variables. It is for a rehearsal, and never for a file.
+WrittenStack judged_stack(const rules::Facts& facts);
+
+/// Does the same as written_stack for the tree of a file that Compose reads on a service host.
 WrittenStack written_for_hosts(const model::Cluster& cluster, yaml::YamlValue open);
 
 /// Returns lines that say how `docker stack deploy` alone treats the variables; none if it needs no care.

@@ -10,6 +10,7 @@
 #include "planner/base/docker/image_name.hpp"
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/docker/swarm_defaults.hpp"
+#include "planner/base/docker/template.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/model/placeholder_hosts.hpp"
 #include "planner/base/text/shell_word.hpp"
@@ -17,9 +18,8 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/print_yaml.hpp"
 #include "planner/input/stackfile/own_registries.hpp"
-#include "planner/input/stackfile/secret_variables.hpp"
-#include "planner/output/deployment/open_stack.hpp"
 #include "planner/output/deployment/service_files.hpp"
+#include "planner/output/deployment/stack_settings.hpp"
 #include "planner/output/dns/dns_files.hpp"
 #include "planner/output/emit/client_address.hpp"
 #include "planner/output/emit/data_steps.hpp"
@@ -183,22 +183,13 @@ Markdown labels_step() {
 }
 
 Markdown grants_step(const rules::Facts& facts) {
-  const stackfile::Stack& stack = facts.stack;
-  const std::map<std::string, std::string> variables = stackfile::variables_of_secrets(facts.cluster);
-  Shell of_variables, of_files;
-  for (const std::string& name : deployment::expected_objects(stack.secrets, stack.definitions.secrets))
-    if (variables.contains(name))  // Unlike echo, printf adds no line break to the password.
-      of_variables +=
-          Shell("printf %s \"${}\" | docker secret create {} -\n", variables.at(name), text::visible_text(name));
-    else
-      of_files += Shell("docker secret create {} FILE\n", text::visible_text(name));
-  for (const std::string& name : deployment::expected_objects(stack.configs, stack.definitions.configs))
-    of_files += Shell("docker config create {} FILE\n", text::visible_text(name));
-  if (of_variables.empty() && of_files.empty()) return "";
-  Markdown text = "4. Create the external secrets and configs";
-  if (!of_variables.empty()) text += ". First set the variables in your shell, to the values that Compose uses";
-  if (!of_files.empty()) text += ". Replace FILE with a file that has the content";
-  return text + ":\n\n" + markdown_commands(of_variables + of_files, 1) + "\n";
+  Shell commands;
+  for (const std::string_view kind : {"secret", "config"})
+    for (const std::string& name : deployment::objects_to_create(facts, kind))
+      commands += Shell("docker {} create {} FILE\n", kind, text::visible_text(name));
+  if (commands.empty()) return "";
+  return "4. Create the external secrets and configs. Replace FILE with a file that has the content:\n\n" +
+         markdown_commands(commands, 1) + "\n";
 }
 
 Markdown as_code(const std::vector<std::string>& names) {
@@ -266,8 +257,11 @@ Markdown deploy_step(const report::Report& report, int number) {
   const bool placeholder = has_placeholder(facts.cluster.services);
   const model::StackInput& input = deployment::input_of(facts.cluster);
   std::vector<std::string> unset = docker::variables_without_default(yaml::print_yaml(facts.stack.tree));
+  for (const model::InlineObject& object : input.outside.inline_objects)
+    for (const std::string& name : docker::evaluate(object.content->parts, object.content->scope->known).unset)
+      if (std::ranges::count(unset, name) == 0) unset.push_back(name);
   std::erase_if(unset, [&](const std::string& each) {
-    return deployment::values_of(input).contains(each) || input.unresolved.contains(each);
+    return input.scope->known.contains(each) || input.unresolved.contains(each);
   });
   if (placeholder) std::erase(unset, "APP_IMAGE");  // the command already sets it
   Markdown text = stacks_step(report, number, placeholder ? "APP_IMAGE=YOUR-IMAGE:TAG " : Shell());

@@ -37,8 +37,11 @@ worked example.
   without any service: there is nothing to plan. For `deploy.mode` and `restart`, a default that Docker refuses counts as none.
 - Compose reads `.env` in the directory of the Compose files; deploy and swarmplan do not. If it sets a variable of the stack,
   rule `dot-env-unread` stops the stack until the spec has `env_file = ".env"` or `env_file = []`.
-- Paths in Compose files are relative to the directory of the first file; paths in the stack are relative to the directory of the
-  spec.
+- `include`, `extends` and `label_file` are followed as in Compose. An included project has its own directory and its own `.env`, whose
+  values count only where the stack has none. Files from Git or a registry are not fetched.
+- Paths in Compose files are relative to the directory of the first file, or to that of their included project or extended file. Paths in the
+  stack are relative to the directory of the spec.
+- A service with `build` needs an `image` before `plan` and `deploy`. Until then, the verdict takes the image as unknown.
 - A service's `env_file` becomes `environment`, in Compose's syntax: quotes are removed; `\n` and `\$` in double quotes are
   escapes; a quoted value may span lines; `NAME: value` is accepted. `$NAME` outside single quotes is a variable. Its value is one
   given now, one of the service's own `environment`, or one from an earlier line; otherwise it stays until deploy time. (Compose
@@ -47,7 +50,8 @@ worked example.
   That also applies to a word that comes from a variable.
 - A `tmpfs` with `exec` becomes a local volume of the type tmpfs, one for each task. With `order: start-first`, each task
   leaves an empty volume behind.
-- The name of a secret or config with a `file` depends on the content of the file. A secret with `environment` becomes external.
+- The name of a secret or config depends on its content. `swarmplan deploy` creates one with `content` or `environment`, and no file of
+  the plan has its value. If its variable is not set, or if you use Docker alone, it is external, and must exist.
 - `as_configs = ["./nginx.conf", "./initdb"]` beside `compose` turns the bind mounts of these paths into configs, so no node needs the
   files. They are read-only, belong to root, and keep their executable bit. A folder becomes a read-only tmpfs with one config for each file, up
   to 200, so it still hides the files of the image. An empty file becomes a mount of `/dev/null`, because a config cannot be empty.
@@ -61,8 +65,9 @@ worked example.
 - If a health check calls its own service by name, the service gets that name as its `hostname`, because Swarm resolves it only after
   the check has passed. Several tasks get `NAME.task-SLOT`, which also resolves `NAME`.
 - Several files: mappings are merged, lists are appended; for scalars, `command`, `entrypoint` and the `test` of a healthcheck the
-  later file wins. `KEY: !reset null` removes the value from earlier files, `KEY: !override VALUE` replaces it. A second YAML
-  document in a file is an error: Compose merges it, deploy reads only the first.
+  later file wins. `KEY: !reset null` removes the value from earlier files, `KEY: !override VALUE` replaces it. A plain `null` changes nothing,
+  except that it resets `command`, `entrypoint` and a variable. A later mount, port or subnet replaces one with the same target, published port
+  or subnet. The YAML documents of one file merge like files.
 - `x-…` keys are left out; YAML anchors in them are expanded where they are used.
 - `swarmplan explain too-large` lists the limits on the size of the files. Past one, a command exits with 2.
 - Overlay networks get the MTU of `[network] mtu`, else the smallest MTU in `[[links]]`.
@@ -103,8 +108,8 @@ a node or a label, choose among all nodes, as they do in Compose.
 In a decentralized plan every service host runs Docker Compose, so nothing above is rewritten for Swarm. `plan` merges the files and
 `[services.NAME]` into `compose.yml`, and `services.sh` starts it on each host. `examples/appwrite/decentralized` is a worked example.
 
-- `build` is left out: the hosts pull images. Overlay networks become bridges, and `env_file` becomes `environment`. `extends`,
-  `include`, `label_file`, and external secrets and configs are errors.
+- `build` is left out: the hosts pull images. Overlay networks become bridges, and `env_file` becomes `environment`.
+  External secrets and configs are errors.
 - Variables come from the spec's env files and the shell. Compose takes the others from `plan/.env`, which every host gets. Set the
   variable of a port only in an env file of the spec, because load balancers and firewalls are otherwise planned for its default. They do
   not open a port that is bound to one address. `services.sh` stops if the `.env` on a host sets such a variable, or if the ports differ from the plan.
@@ -152,7 +157,8 @@ std::string_view words_of(docker::Outcome outcome) {
   switch (outcome) {
     case docker::Outcome::kept: return "kept";
     case docker::Outcome::rewritten: return "rewritten";
-    case docker::Outcome::left_out: return "left out";
+    case docker::Outcome::needless: return "left out";
+    case docker::Outcome::left_out: return "left out, with a warning";
     case docker::Outcome::refused: break;
   }
   return "an error";

@@ -3,8 +3,8 @@
 #include <vector>
 
 #include "embedded/call_program.sh.hpp"
-#include "planner/output/deployment/open_stack.hpp"
 #include "planner/output/deployment/service_files.hpp"
+#include "planner/output/deployment/stack_settings.hpp"
 
 namespace planner::scripts {
 namespace {

@@ -4,8 +4,8 @@
 
 #include "embedded/services.sh.hpp"
 #include "planner/base/text/path.hpp"
-#include "planner/output/deployment/open_stack.hpp"
 #include "planner/output/deployment/service_files.hpp"
+#include "planner/output/deployment/stack_settings.hpp"
 #include "planner/output/languages/languages.hpp"
 #include "planner/output/scripts/deploy_script.hpp"
 #include "planner/output/scripts/machine_lines.hpp"

@@ -65,14 +65,14 @@ std::string limits_of_stack_file() {
 
 std::string limits_of_merged_files() {
   return fmt::format(
-      "The stack or compose files that are judged or planned together: {} stacks of a spec, with {} files each; "
-      "{} with aliases, "
+      "The stack or compose files that are judged or planned together: {} stacks of a spec, with {} files each, "
+      "and {} more through include and extends, at most {} steps deep; {} with aliases, "
       "variables and env files expanded, where a value counts 100 bytes more than its text; {} services, networks, "
       "volumes, secrets or configs in a file, and {} entries in any other mapping or list; {} published ports. An "
       "env file: {}.",
-      grouped(text::kMostStacks), grouped(text::kMostComposeFiles), in_megabytes(text::kMostComposeBytes),
-      grouped(text::kMostServices), grouped(text::kMostEntries), grouped(text::kMostPorts),
-      in_mebibytes(text::kLargestEnvFile));
+      grouped(text::kMostStacks), grouped(text::kMostComposeFiles), grouped(text::kMostFollowedFiles),
+      text::kDeepestFollowing, in_megabytes(text::kMostComposeBytes), grouped(text::kMostServices),
+      grouped(text::kMostEntries), grouped(text::kMostPorts), in_mebibytes(text::kLargestEnvFile));
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "planner/base/docker/compose_keys.hpp"
 #include "planner/base/docker/short_syntax.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/services/lost_restart.hpp"
@@ -86,6 +87,16 @@ std::string instead_of(const stackfile::StackTrouble& trouble) {
   if (trouble.instead.empty()) return "remove it; Swarm has no equivalent";
   if (trouble.instead.starts_with(nothing)) return "remove it: " + std::string(trouble.instead.substr(nothing.size()));
   return "replace it with " + std::string(trouble.instead);
+}
+
+bool is_form_of_compose(const stackfile::StackTrouble& trouble) {
+  const bool has_long_form = trouble.pattern == "services.*.depends_on" || trouble.pattern == "services.*.env_file.[]";
+  return trouble.kind == Kind::refused || (trouble.kind == Kind::misshapen && has_long_form);
+}
+
+bool is_settled_by_conversion(const stackfile::StackTrouble& trouble) {
+  const docker::ComposeKey* key = docker::find_compose_key(trouble.pattern);
+  return key != nullptr && key->outcome != docker::Outcome::left_out && key->outcome != docker::Outcome::refused;
 }
 
 std::string port_range_cure(const stackfile::StackFile& stack, const stackfile::StackTrouble& trouble) {

@@ -11,10 +11,10 @@
 #include "planner/commands/lint/lint.hpp"
 #include "planner/commands/lint/lint_settings.hpp"
 #include "planner/commands/lint/mend_file.hpp"
+#include "planner/commands/pipeline/import_swarm.hpp"
 #include "planner/commands/replan/plan_difference.hpp"
 #include "planner/commands/replan/saved_record.hpp"
 #include "planner/input/compose/given_variables.hpp"
-#include "planner/commands/pipeline/import_swarm.hpp"
 #include "planner/input/intake/encoding.hpp"
 #include "planner/input/intake/take_in.hpp"
 #include "planner/input/layout/place_names.hpp"
@@ -72,7 +72,7 @@ std::string broken_by_env_file(std::string_view text) {
   constexpr std::string_view kCompose =
       "services:\n  web:\n    image: web:${TAG:-1}\n    command: [\"${A:-}\"]\n    env_file: web.env\n";
   lint_stack(kCompose, every_file_holds(text));
-  model::EnvValues variables;
+  text::VariableScope variables;
   if (!compose::add_variables(text, variables).empty()) variables.known.clear();
   const ComposeResult result =
       run({std::string(kCompose), "", {{"web.env", std::string(text)}}, std::move(variables.known)});
@@ -94,10 +94,12 @@ std::string broken_by_deploy_script(std::string_view text) {
   const text::Sources files{{"stack.yml", "services: {web: {image: a}}"}, {"ops/db.yml", "services: {db: {image: b}}"}};
   const text::Sources scripts{{"ops/up.sh", script}, {"Makefile", script}, {"README.md", script}};
   std::set<std::string> names;
-  for (const lint::StackFiles& stack : lint::find_stacks({"top", files, scripts, {}, every_file_holds(text).read}).stacks) {
+  for (const lint::StackFiles& stack :
+       lint::find_stacks({"top", files, scripts, {}, every_file_holds(text).read}).stacks) {
     if (!layout::is_cluster_name(stack.stack)) return "a stack has a name that a spec refuses";
     if (!names.insert(stack.stack).second) return "two stacks have one name";
-    if (stack.files.empty() || !std::ranges::all_of(stack.files, [&](const auto& file) { return files.contains(file); }))
+    if (stack.files.empty() ||
+        !std::ranges::all_of(stack.files, [&](const auto& file) { return files.contains(file); }))
       return "a stack has no file of the repository";
   }
   return "";

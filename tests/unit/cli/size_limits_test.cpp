@@ -7,8 +7,8 @@
 
 #include "planner/commands/lint/lint.hpp"
 #include "planner/commands/pipeline/assess.hpp"
-#include "planner/input/compose/given_variables.hpp"
 #include "planner/commands/pipeline/memory_needed.hpp"
+#include "planner/input/compose/given_variables.hpp"
 #include "planner/input/layout/decode.hpp"
 #include "planner/input/live/dump_parts.hpp"
 #include "planner/input/live/read_dump.hpp"
@@ -156,7 +156,7 @@ TEST_CASE("limits: env files") {
   Findings findings = lint::lint({{"x.yml", stack}}, std::vector<std::string>{"x.yml"}, inputs).findings;
   std::erase_if(findings, [](const text::Finding& finding) { return finding.rule != "too-large"; });
   check_refused(findings, "e has 1048577 bytes, at most 1 MiB");
-  model::EnvValues variables;
+  text::VariableScope variables;
   CHECK(compose::add_variables(large, variables, {}).find("at most 1 MiB") != std::string::npos);
   CHECK(compose::add_variables(times(301, "B=$A\n"), variables, {{"A", std::string(100'000, 'v')}})
             .starts_with("line 301"));

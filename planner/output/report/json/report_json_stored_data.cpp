@@ -106,9 +106,12 @@ std::map<std::string, std::set<std::string>> words_of_stacks(const model::Cluste
   std::map<std::string, std::set<std::string>> words;
   const auto names_env_file = [](const std::string& text) { return text.find("env_file") != std::string::npos; };
   for (const model::StackSource& stack : cluster.stacks) {
-    if (!stack.input || (!stack.input->variables && std::ranges::none_of(stack.input->texts, names_env_file))) continue;
+    if (!stack.input) continue;
+    const bool may_have_values = stack.input->has_values || stack.needs_conversion;
+    if (!may_have_values && std::ranges::none_of(stack.input->texts, names_env_file)) continue;
     std::set<std::string>& own = words[stack.prefix];
     for (const std::string& text : stack.input->texts) add_words_of(text, own);
+    for (const std::string& text : stack.input->followed_texts) add_words_of(text, own);
   }
   for (const model::Service& service : cluster.services)
     if (service.compose_keys && words.contains(service.stack))

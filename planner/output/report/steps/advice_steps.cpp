@@ -10,6 +10,9 @@
 #include "planner/analysis/application/conditions.hpp"
 #include "planner/analysis/application/heartbeat_risk.hpp"
 #include "planner/analysis/distribution/manager_advice.hpp"
+#include "planner/base/model/service_origin.hpp"
+#include "planner/base/text/shell_word.hpp"
+#include "planner/base/text/word_list.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/edits/file_edits/auto_fixes.hpp"
 #include "planner/edits/file_edits/shared_storage.hpp"
@@ -385,11 +388,21 @@ class OpenErrors {
     const rules::Rule* rule = rules::find_rule(finding.rule);
     if (finding.severity != text::Severity::error || (rule != nullptr && rule->in_story)) return false;
     if (!facts_.compose_errors.empty() && finding.message == facts_.compose_errors.front().message) return false;
+    if (is_fixed_by_conversion(finding)) return false;
     const bool lacks_nodes = runs_nowhere(finding) || finding.rule == "label-missing";
     return !fixed_.contains({finding.rule, finding.place}) && !(lacks_nodes && given_nodes_.contains(finding.place));
   }
 
  private:
+  /// The conversion has succeeded, so it has settled all that Docker's client cannot read.
+  bool is_fixed_by_conversion(const text::Finding& finding) const {
+    if (!text::is_listed(finding.rule, " dollar-unescaped stack-key-refused stack-key-too-new stack-refused "))
+      return false;
+    return std::ranges::any_of(facts_.cluster.stacks, [&](const model::StackSource& stack) {
+      return stack.needs_conversion && std::ranges::count(model::files_of(facts_.cluster, stack), finding.file) > 0;
+    });
+  }
+
   const rules::Facts& facts_;
   std::set<std::string> given_nodes_;
   std::set<std::pair<std::string, std::string>> fixed_;  // Each pair has a rule and a service.
@@ -410,13 +423,31 @@ void add_errors(const ReportContext& context, const std::vector<text::Finding>& 
     const text::Finding& finding = error.first();
     const rules::Rule* rule = rules::find_rule(finding.rule);
     // An error that keeps a service from starting comes before the advice that would make it survive.
-    const bool first = rule != nullptr && rule->harm == model::Harm::start && fails_now && !context.facts.now;
+    const bool first =
+        rule != nullptr && !context.facts.now && (rule->refused || (rule->harm == model::Harm::start && fails_now));
     if (shown.size() == kErrorsAtMost ||
         !shown.emplace(finding.rule, runs_nowhere(finding) ? finding.message : "").second)
       continue;
     const std::string& fix = finding.help;  // The step of the error has it too.
     std::erase_if(advice, [&](const AdviceStep& step) { return !fix.empty() && step.advice.action == fix; });
     advice.insert(first ? advice.begin() + in_front++ : advice.end(), error_step(context.facts, error));
+  }
+}
+
+/// Nothing runs before this step, so it is the first.
+void add_conversion(const rules::Facts& facts, std::vector<AdviceStep>& advice) {
+  for (const model::StackSource& stack : facts.cluster.stacks) {
+    if (!stack.needs_conversion) continue;
+    std::vector<std::string> words{"swarmplan", "init"};
+    for (const std::string& file : model::files_of(facts.cluster, stack)) words.insert(words.end(), {"-f", file});
+    const std::string action = facts.cluster.stacks.size() > 1 || (facts.cluster.has_layout() && !facts.dump)
+                                   ? fmt::format(
+                                         "name {} with the key compose in a spec, which converts the files for Swarm. "
+                                         "`swarmplan init` writes such a spec",
+                                         text::enumerate(model::files_of(facts.cluster, stack)))
+                                   : fmt::format("run `{}`, which writes a spec that converts the files for Swarm",
+                                                 text::shell_command(words));
+    advice.insert(advice.begin(), {.advice = {action}, .before_deploy = true});
   }
 }
 
@@ -453,6 +484,7 @@ std::vector<AdviceStep> advice_steps(const ReportContext& context, const std::ve
   }
   add_errors(context, findings, advice);
   add_remarks(findings, advice);
+  add_conversion(context.facts, advice);
   put_goals_first(advice);
   label_zones_once(advice);
   return advice;

@@ -46,6 +46,7 @@ std::string input_words(const rules::Facts& facts, bool lint) {
   const model::Cluster& cluster = facts.cluster;
   if (!facts.typed.folder.empty()) words.push_back(typed_file(facts.typed.folder));
   for (std::size_t i = 0; cluster.has_given_stacks() && facts.typed.folder.empty() && i < cluster.compose.size(); ++i) {
+    if (cluster.compose[i].named_by != model::ComposeFile::NamedBy::user) continue;
     const model::StackSource& stack = cluster.stacks[cluster.compose[i].stack];
     const std::string file = typed_file(cluster.compose[i].name);
     const bool merged = lint && stack.files.size() > 1;
@@ -68,8 +69,8 @@ std::string migrate_command(const rules::Facts& facts, const std::string& target
 std::string files_words(const model::Cluster& cluster, const std::string& file) {
   constexpr std::size_t kFilesInTitle = 4;
   std::vector<std::string> files;
-  if (cluster.has_given_stacks())
-    std::ranges::transform(cluster.compose, std::back_inserter(files), &model::ComposeFile::name);
+  for (const model::ComposeFile& each : cluster.compose)
+    if (cluster.has_given_stacks() && each.named_by == model::ComposeFile::NamedBy::user) files.push_back(each.name);
   if (files.size() > kFilesInTitle) files = {text::counted(static_cast<int>(files.size()), "stack file")};
   if (cluster.has_layout()) files.insert(files.begin(), file == "-" ? "standard input" : file);
   return fmt::to_string(fmt::join(files, ", "));

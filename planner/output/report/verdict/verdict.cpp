@@ -9,6 +9,7 @@
 
 #include "planner/analysis/capacity/capacity_words.hpp"
 #include "planner/analysis/quorum/unplaced_managers.hpp"
+#include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/systems/known_systems.hpp"
 #include "planner/output/report/verdict/goal_headlines.hpp"
@@ -118,11 +119,12 @@ void add_unknown_parts(const ReportContext& survey, Section& section) {
   for (std::size_t i = 0; i < groups.size(); ++i) {
     const auto& [why, parts] = groups[i];
     std::vector<std::string> names;
-    for (const application::Part* part : parts) names.push_back(i < with_reason ? headline_name(*part) : part_name(*part));
+    for (const application::Part* part : parts)
+      names.push_back(i < with_reason ? headline_name(*part) : part_name(*part));
     const bool one = names.size() == 1 && !parts.front()->stands_for_all;
     if (i < with_reason)
-      say(section,
-          fmt::format("IT IS UNKNOWN WHAT {} {}:", any_of_names(names, " and "), one ? "SURVIVES" : "SURVIVE"), why);
+      say(section, fmt::format("IT IS UNKNOWN WHAT {} {}:", any_of_names(names, " and "), one ? "SURVIVES" : "SURVIVE"),
+          why);
     else
       others.insert(others.end(), names.begin(), names.end());
   }
@@ -203,7 +205,8 @@ std::string loud_survivors(const ReportContext& survey) {
     const std::string name = application::parts_in_short({part});
     if (!name.empty()) names.push_back(name == part->id ? name : text::upper(name));
   }
-  const bool one = parts.size() == 1 && parts.front()->kind > application::PartKind::entry && !parts.front()->is_hosts();
+  const bool one =
+      parts.size() == 1 && parts.front()->kind > application::PartKind::entry && !parts.front()->is_hosts();
   return any_of_names(names, " AND ") + (one ? " SURVIVES" : " SURVIVE");
 }
 
@@ -365,6 +368,13 @@ Section unread_section(const rules::Facts& facts, Length length) {
                     : error.help.empty() ? ""
                                          : ". Fix: " + error.help));
   if (!section.blocks.empty()) say(section, "Until that is fixed, it is unknown what the application survives");
+  std::vector<std::string> refused;
+  for (const model::StackSource& stack : facts.cluster.stacks)
+    if (stack.needs_conversion) std::ranges::move(model::files_of(facts.cluster, stack), std::back_inserter(refused));
+  if (!refused.empty())
+    say(section, fmt::format("DOCKER REFUSES {} AS WRITTEN:", refused.size() == 1 ? "THE FILE" : "THE FILES"),
+        fmt::format("only Compose accepts {}. This report is about the stack that `swarmplan init` converts {} to",
+                    text::enumerate(refused), refused.size() == 1 ? "it" : "them"));
   return section;
 }
 

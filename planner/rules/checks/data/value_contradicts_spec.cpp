@@ -21,8 +21,8 @@ const model::StackSource& stack_of(const model::Cluster& cluster, const Contradi
 /// Returns the files in which the user finds the value.
 std::vector<std::string> sources_of(const Facts& facts, const ContradictingValue& value) {
   const model::StackSource& stack = stack_of(facts.cluster, value);
-  const bool is_passed_on = stack.input && stack.input->variables && stack.input->variables->contains(value.name) &&
-                            value.own == stack.input->variables->at(value.name);
+  const bool is_passed_on = stack.input && stack.input->scope->known.contains(value.name) &&
+                            value.own == stack.input->scope->known.at(value.name);
   if (!is_passed_on) {
     const int file = value.own.where.file;
     return {file > 0 ? facts.cluster.compose_source.files[at(file)] : "the spec"};

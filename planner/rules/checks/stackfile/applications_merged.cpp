@@ -46,11 +46,11 @@ std::string section_for(const std::string& file) {
 
 std::vector<text::Finding> check(const Facts& facts) {
   const model::Cluster& cluster = facts.cluster;
-  if (cluster.stacks.size() != 1 || cluster.compose.size() < 2 || cluster.services_unread ||
+  if (cluster.stacks.size() != 1 || cluster.stacks.front().files.size() < 2 || cluster.services_unread ||
       cluster.control != model::Control::centralized)
     return {};
   std::optional<stackfile::StackFile> first;
-  for (std::size_t i = 0; i < cluster.compose.size(); ++i) {
+  for (std::size_t i = 0; i < cluster.stacks.front().files.size(); ++i) {
     auto file = stackfile::read_stack_file(cluster.stacks.front().input->texts[i], cluster.compose[i].name).stack;
     if (!file || !runs_by_itself(*file)) continue;
     if (!first) first = file;

@@ -1,11 +1,12 @@
 // Settings of a compose file that a process needs and a Swarm service cannot have.
 //
 // The conversion removes every key that `docker stack deploy` ignores. Most of them make no difference: `expose`,
-// `depends_on`. Those listed here change what the process works with, or who can reach it.
+// `depends_on`. The conversion marks those that change what the process works with, or who can reach it.
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
+#include <set>
 
 #include "planner/rules/rule.hpp"
 #include "planner/rules/services/dropped_ports.hpp"
@@ -15,69 +16,35 @@
 namespace planner::rules::need_not_kept {
 namespace {
 
-/// After "services.NAME."; * is the name of a network.
-constexpr std::array<std::string_view, 40> kNeeds{"blkio_config",
-                                                  "cgroup",
-                                                  "cgroup_parent",
-                                                  "cgroupns_mode",
-                                                  "cpu_count",
-                                                  "cpu_percent",
-                                                  "cpu_rt_period",
-                                                  "cpu_rt_runtime",
-                                                  "cpu_shares",
-                                                  "cpuset",
-                                                  "deploy.placement.preferences",
-                                                  "deploy.resources.reservations.devices",
-                                                  "device_cgroup_rules",
-                                                  "devices",
-                                                  "dns_opt",
-                                                  "external_links",
-                                                  "gpus",
-                                                  "group_add",
-                                                  "ipc",
-                                                  "label_file",
-                                                  "mac_address",
-                                                  "mem_swappiness",
-                                                  "memswap_limit",
-                                                  "networks.*.ipv4_address",
-                                                  "networks.*.ipv6_address",
-                                                  "networks.*.link_local_ips",
-                                                  "networks.*.mac_address",
-                                                  "oom_kill_disable",
-                                                  "pid",
-                                                  "post_start",
-                                                  "pre_stop",
-                                                  "privileged",
-                                                  "runtime",
-                                                  "security_opt",
-                                                  "storage_opt",
-                                                  "tmpfs",
-                                                  "use_api_socket",
-                                                  "userns_mode",
-                                                  "uts",
-                                                  "volumes.bind.selinux"};
-
-/// The part of "services.web.networks.front.ipv4_address" that is in the list; empty for other keys. Names of services
-/// and networks may contain dots, keys do not.
-std::string_view need_of(std::string_view path) {
-  if (!path.starts_with("services.")) return {};
-  for (const std::string_view need : kNeeds) {
-    const std::size_t star = need.find('*');
-    const std::string_view end = star == std::string_view::npos ? need : need.substr(star + 1);
-    if (!path.ends_with(end)) continue;
-    const std::string_view front = path.substr(0, path.size() - end.size());
-    if (star == std::string_view::npos ? front.ends_with('.') && front.find(".networks.") == std::string_view::npos
-                                       : front.find(".networks.") != std::string_view::npos)
-      return need;
-  }
-  return {};
+/// Returns the service in a path such as "services.web.privileged", or an empty string. Its name may have dots.
+std::string service_in(const std::string& path, const std::set<std::string>& paths_of_services) {
+  for (std::size_t end = path.rfind('.'); end != std::string::npos && end > 0; end = path.rfind('.', end - 1))
+    if (paths_of_services.contains(path.substr(0, end))) return path.substr(0, end).substr(path.find('.') + 1);
+  return "";
 }
 
-std::string cure_of(std::string_view need) {
-  if (need == "deploy.placement.preferences")
-    return "give the nodes that label in the spec, and spread over node.labels.NAME";
-  if (need == "volumes.bind.selinux") return "where SELinux is enforced, label the folder on each node";
-  return "remove the setting if the service works without it; otherwise run that container outside the Swarm";
+text::Finding finding_on_setting(const model::ComposeChange& change, std::string service) {
+  const bool is_preference = change.path.ends_with(".placement.preferences");
+  const char* cure =
+      "remove the setting if the service works without it; otherwise run that container outside the Swarm";
+  if (service.empty())
+    cure =
+        "remove the setting if the services work without it; otherwise create that object yourself, and declare it "
+        "external";
+  if (is_preference) cure = "give the nodes that label in the spec, and spread over node.labels.NAME";
+  if (change.path.ends_with(".bind.selinux")) cure = "where SELinux is enforced, label the folder on each node";
+  const bool may_harm = !is_preference && !service.empty();
+  return {.severity = text::Severity::warning,
+          .message = {fmt::format("{}{} is left out of the stack{}", change.lost == change.path ? "" : "a part of ",
+                                  change.path, service.empty() ? "" : ", and the service runs without it"),
+                      change.explanation},
+          .file = change.file,
+          .where = change.where,
+          .place = std::move(service),
+          .help = cure,
+          .bearing = {may_harm ? text::Bearing::Kind::condition : text::Bearing::Kind::none,
+                      "the application works without {}",
+                      {change.lost}}};
 }
 
 void add_built_image(const model::Cluster& cluster, const model::ComposeChange& change,
@@ -128,29 +95,15 @@ text::Finding finding_on_ports(const std::string& service, const DroppedPorts& d
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   if (facts.cluster.control != model::Control::centralized) return findings;  // its hosts run the compose file as it is
+  std::set<std::string> paths_of_services;
+  for (const model::Service& service : facts.cluster.services) paths_of_services.insert("services." + service.name);
   for (const model::ComposeChange& change : facts.cluster.changes) {
     if (change.kind != model::ComposeChange::Kind::left_out) continue;
     if (change.path == "jobs") findings.push_back(finding_on_jobs(change));
     if (change.path.ends_with(".build") && facts.cluster.topology.nodes.size() > 1)
       add_built_image(facts.cluster, change, findings);
-    const std::string_view need = need_of(change.path);
-    if (need.empty()) continue;
-    const std::size_t name = std::string_view("services.").size();
-    const std::size_t star = need.find('*');
-    const std::size_t end =
-        star == std::string_view::npos ? change.path.size() - need.size() - 1 : change.path.rfind(".networks.");
-    findings.push_back({.severity = text::Severity::warning,
-                        .message = {fmt::format("{}{} is left out of the stack, and the service runs without it",
-                                                need == "tmpfs" ? "a part of " : "", change.path),
-                                    change.explanation},
-                        .file = change.file,
-                        .where = change.where,
-                        .place = change.path.substr(name, end - name),
-                        .help = cure_of(need),
-                        .bearing = {need == "deploy.placement.preferences" ? text::Bearing::Kind::none
-                                                                           : text::Bearing::Kind::condition,
-                                    "the application works without {}",
-                                    {change.path}}});
+    if (!change.lost.empty() && change.path != "jobs")
+      findings.push_back(finding_on_setting(change, service_in(change.path, paths_of_services)));
   }
   for (const auto& [service, dropped] : dropped_ports(facts.cluster))
     findings.push_back(finding_on_ports(service, dropped));

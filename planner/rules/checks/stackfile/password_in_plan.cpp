@@ -22,12 +22,12 @@ bool names_object(const std::string& path) {
 std::vector<text::Finding> check(const Facts& facts) {
   if (facts.cluster.stacks.empty()) return {};
   const model::StackInput* input = facts.cluster.stacks.front().input.get();
-  if (input == nullptr || !input->variables) return {};
+  if (input == nullptr) return {};
   std::vector<text::Finding> findings;
   std::set<std::string> named;
   for (const model::FixedVariable& variable : input->outside.fixed) {
-    const auto value = input->variables->find(variable.name);
-    if (value == input->variables->end() || names_object(variable.path) ||
+    const auto value = variable.scope->known.find(variable.name);
+    if (value == variable.scope->known.end() || names_object(variable.path) ||
         !docker::holds_password(variable.name, docker::escape_dollars(value->second)) ||
         !named.insert(variable.name).second)
       continue;

@@ -86,7 +86,8 @@ void check_name(const Facts& facts, const std::string& absent, const std::string
        .place = first->declared_name(),
        .help = fmt::format("write the real address, or require it at deploy time with ${{NAME:?}}; or add "
                            "[{}services.{}] to the spec to run it",
-                           table, absent)});
+                           table, absent),
+       .bearing = {.clause = fmt::format("you can run {{}} without {}, which has a profile and is left out", absent)}});
 }
 
 std::vector<text::Finding> check(const Facts& facts) {
@@ -107,7 +108,6 @@ extern const Rule rule{
     .name = "service-left-out",
     .severity = text::Severity::warning,
     .harm = model::Harm::start,
-    .only_if = "you can run {} without the service that the plan leaves out",
     .page = page,
     .check = check,
 };

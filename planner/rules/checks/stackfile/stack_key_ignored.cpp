@@ -103,9 +103,18 @@ void tell_order(const stackfile::StackFile& stack, std::vector<text::Finding>& f
                       .help = "let each service retry until what it needs is up, or exit so that Swarm restarts it"});
 }
 
+/// A file that needs the conversion stays a file for Compose, so it keeps the keys that the conversion settles.
+text::Finding word_for_compose_file(const stackfile::StackFile& stack, const stackfile::StackTrouble& trouble) {
+  text::Finding finding = word(stack, trouble);
+  if (trouble.kind != Kind::no_effect && trouble.pattern != "services.*.build" && is_settled_by_conversion(trouble))
+    finding.help = std::string(kConvertTheFile);
+  return finding;
+}
+
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::vector<text::Finding> findings =
-      report_troubles(stack, {Kind::warned, Kind::deprecated, Kind::ignored, Kind::no_effect}, word);
+      report_troubles(stack, {Kind::warned, Kind::deprecated, Kind::ignored, Kind::no_effect},
+                      std::ranges::any_of(stack.troubles, is_form_of_compose) ? word_for_compose_file : word);
   std::erase_if(findings, [](const text::Finding& finding) { return finding.message.empty(); });
   tell_order(stack, findings);
   for (text::Finding& finding : findings)

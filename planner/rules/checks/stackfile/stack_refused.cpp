@@ -15,14 +15,14 @@ text::Finding word(const stackfile::StackFile& stack, const stackfile::StackTrou
   if (trouble.pattern.starts_with("services.*.") && trouble.pattern.ends_with(".*") &&
       docker::find_compose_key("services.*", last) != nullptr)
     cure = fmt::format("if {} is indented too deep, move it to services.{}", last, trouble.service);
-  if (trouble.pattern == "services.*.depends_on")
-    cure = "leave it out, and let the service wait for what it needs: Swarm starts all services at once";
-  if (trouble.pattern == "services.*.env_file.[]")
-    cure = "write only the path, as in env_file: [app.env]. The file must exist, and its lines are taken literally";
+  if (is_form_of_compose(trouble)) cure = kConvertTheFile;
   if (trouble.path == "version") cure = "version: \"3.8\"; lint then names the keys that this format lacks";
   return {
       .message = {fmt::format("{} has to be {}", trouble.path, trouble.detail), "docker stack deploy refuses the file"},
-      .help = cure.empty() ? "correct the value, and check the file with docker stack config -c FILE" : cure};
+      .help =
+          cure.empty()
+              ? "correct the value. If docker compose accepts it, run `swarmplan init` instead, which converts the file"
+              : cure};
 }
 
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {

@@ -72,14 +72,14 @@ TEST_CASE("unusable lines are reported with their number") {
 }
 
 TEST_CASE("variables of an env file may use earlier ones") {
-  model::EnvValues variables;
+  text::VariableScope variables;
   CHECK(compose::add_variables("A=1\nB=${A}2\nC='${A}'\nD=\n", variables).empty());
   CHECK(variables.known == model::Variables{{"A", "1"}, {"B", "12"}, {"C", "${A}"}, {"D", ""}});
   CHECK(compose::add_variables("a b", variables) == "line 1 is not NAME=value");
 }
 
 TEST_CASE("given values take precedence over the file") {
-  model::EnvValues variables;
+  text::VariableScope variables;
   CHECK(compose::add_variables("A=1\nB=$A\n", variables, {{"A", "given"}}).empty());
   CHECK(variables.known == model::Variables{{"A", "given"}, {"B", "given"}});
 }
@@ -88,7 +88,7 @@ TEST_CASE("values that double with each line give one message") {
   std::string text = "A0=xxxxxxxxxxxxxxxx\n";
   for (int i = 1; i < 64; ++i)
     text += "A" + std::to_string(i) + "=$A" + std::to_string(i - 1) + "$A" + std::to_string(i - 1) + "\n";
-  model::EnvValues variables;
+  text::VariableScope variables;
   CHECK(compose::add_variables(text, variables) == "line 15 gives a value over 131072 bytes");
 }
 

@@ -33,7 +33,6 @@ struct Planned {
 Planned plan(const std::string& spec, std::vector<text::SourceFile> files = {}) {
   files.push_back({"web.env", "FROM_FILE=1\n"});
   model::InputFiles inputs = input_files_of(files);
-  inputs.for_deploy = true;
   const pipeline::Assessed assessed = pipeline::assess(spec, "shop.toml", inputs);
   if (!assessed.report) return {{}, assessed.errors, {}};
   if (!assessed.compose.empty()) return {{}, assessed.compose, {}};
