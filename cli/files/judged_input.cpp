@@ -28,10 +28,11 @@ bool is_stack_file(const std::string& name, const std::string& text, bool severa
   return (named || refuse_kind(text, name, Wanted::layout)) && !refuse_kind(text, name, Wanted::stack);
 }
 
-Input read_judged_file(const std::string& name, Streams& streams) {
+/// Compose accepts an empty override file.
+Input read_judged_file(const std::string& name, const JudgedInput& earlier, Streams& streams) {
   Input file = open_input(name, streams.in);
   tell_notes(name, file.form, streams);
-  if (planner::intake::kind_of(name, file.text) == planner::intake::FileKind::stack &&
+  if (earlier.stacks.empty() && planner::intake::kind_of(name, file.text) == planner::intake::FileKind::stack &&
       file.text.find_first_not_of(" \t\r\n") == std::string::npos)
     throw Error(ExitCode::bad_input, Message("{}: is empty; a stack file lists its services below services:", name));
   return file;
@@ -134,14 +135,14 @@ JudgedInput read_judged_input(const std::string& first, const LiveArguments& swa
     names.insert(names.begin(), first);
   std::vector<NamedInput> parts;
   for (const std::string& name : names) {
-    Input file = read_judged_file(name, streams);
+    Input file = read_judged_file(name, input, streams);
     if (is_stack_file(name, file.text, names.size() > 1))
       add_stack_file(input, {"", name}, std::move(file));
     else
       parts.push_back({name, std::move(file.text)});
   }
   for (const FileOfStack& named : of_stacks) {
-    Input file = read_judged_file(named.file, streams);
+    Input file = read_judged_file(named.file, input, streams);
     require_kind(named.file, file.text, planner::intake::Wanted::stack, "--stack");
     add_stack_file(input, named, std::move(file));
   }

@@ -180,7 +180,7 @@ class SpecWriter {
     SpecParts trial{.nodes = nodes_of_new_swarm()};
     trial.stacks = fmt::format("[stacks.a]\n{} = {}\n{}", key, one_or_list(files),
                                env_file_line(env_file_of_project(files, read_), read_));
-    return count_refusals(trial, project_.inputs) > 0;
+    return count_refusals(*SpecJudge(project_.inputs).assess(trial)) > 0;
   }
 
   std::string name_variable_line(const std::string& stack) const {
@@ -214,8 +214,11 @@ class SpecWriter {
                                                 text::enumerate(names));
     if (names.empty())
       spec_.notes.emplace_back("To use a file, write files = \"PATH\" under [stacks.NAME] in the spec.");
-    if (project_.swarm != nullptr) return state_met_goals(parts_, project_.inputs);
-    parts_.nodes = fitting_nodes(parts_, project_.inputs);
+    if (project_.swarm != nullptr) {
+      with_goals_ = state_met_goals(parts_, judge_);
+      return;
+    }
+    parts_.nodes = fitting_nodes(parts_, judge_);
     suggest_first_goal(parts_);
     if (!guessed.empty())
       spec_.notes.push_back(fmt::format("These names are guesses: {}. Change them to those that docker stack ls shows.",
@@ -245,12 +248,13 @@ class SpecWriter {
     if (other.empty() || std::ranges::count(files, other) > 0) return;
     const auto count_flaws = [&] {
       write_compose_table({});
-      const pipeline::Assessed assessed = assess_parts(parts_, project_.inputs);
+      const auto judged = judge_.assess(parts_);
+      const pipeline::Assessed& assessed = *judged;
       const auto has_port = [](const model::Service& each) { return !each.ports.empty(); };
       const bool is_reached = assessed.report && std::ranges::any_of(assessed.report->facts.cluster.services, has_port);
       const std::size_t builds =
           assessed.report ? assessed.report->facts.cluster.compose_source.unnamed_builds.size() : 0;
-      return std::pair(count_refusals(parts_, project_.inputs) + builds, !is_reached);
+      return std::pair(count_refusals(assessed) + builds, !is_reached);
     };
     const auto without = count_flaws();
     files.insert(files.begin() + 1, other);
@@ -313,7 +317,7 @@ class SpecWriter {
   std::string fit_example_nodes() {
     SpecParts whole = parts_;
     for (const lint::StackFiles& stack : found_.stacks) whole.stacks += "\n" + table_of(stack);
-    const std::optional<NodesText> nodes = better_nodes(std::move(whole), project_.inputs);
+    const std::optional<NodesText> nodes = better_nodes(std::move(whole), judge_);
     if (nodes) parts_.nodes = *nodes;
     return fmt::format("The {} are examples{}. Replace each placeholder with the host name of one of your machines.",
                        nodes ? "nodes" : "three zones", nodes ? " that suit the services" : "");
@@ -351,8 +355,11 @@ class SpecWriter {
 
   /// Only the owner can make the choices that are left.
   void tell_of_stops() {
-    const pipeline::Assessed assessed =
-        pipeline::assess(parts_.text(), "cluster.toml", project_.inputs, {.depth = pipeline::Depth::findings});
+    // A goal changes only the lines at which the stops stand.
+    const bool has_no_stop =
+        with_goals_ && with_goals_->report && pipeline::stops_among(with_goals_->report->findings).empty();
+    const auto judged = has_no_stop ? with_goals_ : judge_.assess(parts_);
+    const pipeline::Assessed& assessed = *judged;
     if (!assessed.report) return;
     const std::vector<text::Finding> stops = pipeline::stops_among(assessed.report->findings);
     if (!stops.empty())
@@ -383,36 +390,39 @@ class SpecWriter {
   }
 
   void make_choices() {
-    const pipeline::Assessed plain = assess_parts(parts_, project_.inputs);
-    if (!plain.report) return;
-    const NodesOfServices running = find_data(plain.report->facts);
-    tell_of_missing(plain.report->facts.cluster.compose_source);
+    const auto plain = judge_.assess(parts_);
+    has_refusals_ = count_refusals(*plain) > 0;
+    if (!plain->report) return;
+    const NodesOfServices running = find_data(plain->report->facts);
+    tell_of_missing(plain->report->facts.cluster.compose_source);
     const bool is_deployed = project_.host || !running.empty() || !deployed_name_.empty();
-    ProjectPaths paths = settle_project_paths(plain.report->facts, read_, is_deployed);
+    ProjectPaths paths = settle_project_paths(plain->report->facts, read_, is_deployed);
     write_compose_table(paths.as_configs);
     parts_.mounts = std::move(paths.volumes);
     add_notes(paths.notes);
     if (!project_.host) add_notes({paths.note_on_rest});
 
-    const pipeline::Assessed mounted = assess_parts(parts_, project_.inputs);
-    if (!mounted.report) return;
-    const rules::Facts& facts = mounted.report->facts;
+    const auto mounted = judge_.assess(parts_);
+    has_refusals_ = count_refusals(*mounted) > 0;
+    if (!mounted->report) return;
+    const rules::Facts& facts = mounted->report->facts;
     add_needs_of_stores(facts, warn_of_other_mounts(facts), parts_.services, parts_.mounts);
-    add_host_names(facts, mounted.report->findings, parts_.services);
+    add_host_names(facts, mounted->report->findings, parts_.services);
     add_restart_policies(facts, parts_.services);
     if (project_.host) {
-      add_notes(steps_to_keep_host_names(*project_.host, compose_name_, mounted.report->findings));
+      add_notes(steps_to_keep_host_names(*project_.host, compose_name_, mounted->report->findings));
       add_notes(steps_to_fill(*project_.host, compose_name_, facts.cluster.name, parts_.mounts));
     }
 
-    const pipeline::Assessed loose = assess_parts(parts_, project_.inputs);
-    if (!loose.report) return;
-    WrittenPins pins = add_pins(loose.report->facts, running, parts_.services);
+    const auto loose = judge_.assess(parts_);
+    has_refusals_ = count_refusals(*loose) > 0;
+    if (!loose->report) return;
+    WrittenPins pins = add_pins(loose->report->facts, running, parts_.services);
     parts_.labels = std::move(pins.labels);
     add_notes({pins.note});
     if (project_.host) {
-      add_notes(keep_paths_of(*project_.host, loose.report->facts, parts_));
-      add_notes({note_on_anonymous_data(loose.report->facts)});
+      add_notes(keep_paths_of(*project_.host, loose->report->facts, parts_));
+      add_notes({note_on_anonymous_data(loose->report->facts)});
     } else if (!is_deployed && project_.swarm == nullptr && !parts_.labels.empty()) {
       spec_.notes.emplace_back(
           "If Compose already runs this project, remove the spec, and run swarmplan init --from HOST:FOLDER. The stack "
@@ -443,12 +453,12 @@ class SpecWriter {
     name_stack();
     const std::string note_on_nodes = project_.swarm == nullptr ? fit_example_nodes() : "";
     make_choices();
-    if (count_refusals(parts_, project_.inputs) > 0)
+    if (has_refusals_)
       spec_.notes.emplace_back(
           "The Compose file has errors, so the spec may lack pins and configs. swarmplan lint shows them. Fix them, "
           "remove the spec, and run swarmplan init again.");
     for (const lint::StackFiles& stack : found_.stacks) parts_.stacks += "\n" + table_of(stack);
-    state_met_goals(parts_, project_.inputs);
+    with_goals_ = state_met_goals(parts_, judge_);
 
     for (auto& [why, files] : found_.skipped)
       std::erase_if(files, [&](const std::string& file) {
@@ -468,6 +478,9 @@ class SpecWriter {
   std::string name_variable_line_;
   std::string compose_name_;  // Compose runs the project under this name, which may be too long for a stack.
   std::vector<std::string> unnamed_builds_;  // These services have `build` and no image.
+  bool has_refusals_ = false;                // of the spec as make_choices has judged it last
+  SpecJudge judge_{project_.inputs};
+  std::shared_ptr<const pipeline::Assessed> with_goals_;
   SpecParts parts_;
   FirstSpec spec_;
 };

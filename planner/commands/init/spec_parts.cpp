@@ -38,15 +38,14 @@ bool meets_its_goals(const pipeline::Assessed& assessed) {
   return assessed.report && std::ranges::none_of(assessed.report->findings, is_on_goal);
 }
 
-/// Returns the errors, and the warnings that a service may not start.
-std::vector<text::Finding> flaws_of(const SpecParts& parts, const model::InputFiles& inputs) {
-  pipeline::Assessed assessed =
-      pipeline::assess(parts.text(), "cluster.toml", inputs, {.depth = pipeline::Depth::findings});
-  std::vector<text::Finding> findings = std::move(assessed.report ? assessed.report->findings : assessed.errors);
+/// Returns the errors, and the warnings that a service may not start. Other nodes would not give it an image or a pin.
+std::vector<text::Finding> flaws_of(const SpecParts& parts, SpecJudge& judge) {
+  const auto assessed = judge.assess(parts);
+  std::vector<text::Finding> findings = assessed->report ? assessed->report->findings : assessed->errors;
   std::erase_if(findings, [](const text::Finding& each) {
     const rules::Rule* rule = rules::find_rule(each.rule);
     const bool may_not_start = rule != nullptr && rule->harm == model::Harm::start;
-    return each.rule == "image-missing" ||
+    return each.rule == "image-missing" || each.rule == "volume-left-behind" ||
            each.severity < (may_not_start ? text::Severity::warning : text::Severity::error);
   });
   return findings;
@@ -95,12 +94,15 @@ std::string SpecParts::text() const {
   return layout::format_spec(spec);
 }
 
-pipeline::Assessed assess_parts(const SpecParts& parts, const model::InputFiles& inputs) {
-  return pipeline::assess(parts.text(), "cluster.toml", inputs);
+std::shared_ptr<const pipeline::Assessed> SpecJudge::assess(const SpecParts& parts) {
+  if (std::string text = parts.text(); text != text_) {
+    last_ = std::make_shared<const pipeline::Assessed>(pipeline::assess(text, "cluster.toml", inputs));
+    text_ = std::move(text);
+  }
+  return last_;
 }
 
-std::size_t count_refusals(const SpecParts& parts, const model::InputFiles& inputs) {
-  const pipeline::Assessed assessed = assess_parts(parts, inputs);
+std::size_t count_refusals(const pipeline::Assessed& assessed) {
   if (!assessed.report) return assessed.errors.size();
   const auto is_refusal = [](const text::Finding& each) {
     const rules::Rule* rule = rules::find_rule(each.rule);
@@ -111,39 +113,40 @@ std::size_t count_refusals(const SpecParts& parts, const model::InputFiles& inpu
          assessed.report->facts.cluster.compose_source.unnamed_builds.size();
 }
 
-NodesText fitting_nodes(SpecParts parts, const model::InputFiles& inputs) {
+NodesText fitting_nodes(SpecParts parts, SpecJudge& judge) {
   parts.nodes = plain_nodes();
-  pipeline::Opened opened = pipeline::open_layout(parts.text(), "cluster.toml", inputs);
+  pipeline::Opened opened = pipeline::open_layout(parts.text(), "cluster.toml", judge.inputs);
   if (!opened.cluster || opened.cluster->compose.empty()) return parts.nodes;
   model::Cluster& cluster = *opened.cluster;
-  if (!opened.compose.empty()) add_unread_services(cluster, inputs.read);
+  if (!opened.compose.empty()) add_unread_services(cluster, judge.inputs.read);
   const NodesText as_written = parts.nodes = nodes_for_services(cluster);
-  const std::vector<text::Finding> flaws = flaws_of(parts, inputs);
+  const std::vector<text::Finding> flaws = flaws_of(parts, judge);
   if (!add_unwritten_needs(flaws, cluster.services)) return as_written;
   parts.nodes = nodes_for_services(cluster);
-  return weight_of(flaws_of(parts, inputs)) < weight_of(flaws) ? parts.nodes : as_written;
+  return weight_of(flaws_of(parts, judge)) < weight_of(flaws) ? parts.nodes : as_written;
 }
 
-std::optional<NodesText> better_nodes(SpecParts parts, const model::InputFiles& inputs) {
-  const std::vector<text::Finding> flaws = flaws_of(parts, inputs);
+std::optional<NodesText> better_nodes(SpecParts parts, SpecJudge& judge) {
+  const std::vector<text::Finding> flaws = flaws_of(parts, judge);
   if (flaws.empty()) return std::nullopt;
-  parts.nodes = in_new_swarm(fitting_nodes(parts, inputs));
-  return weight_of(flaws_of(parts, inputs)) < weight_of(flaws) ? std::optional(parts.nodes) : std::nullopt;
+  parts.nodes = in_new_swarm(fitting_nodes(parts, judge));
+  return weight_of(flaws_of(parts, judge)) < weight_of(flaws) ? std::optional(parts.nodes) : std::nullopt;
 }
 
-void state_met_goals(SpecParts& parts, const model::InputFiles& inputs) {
-  const pipeline::Opened layout = pipeline::read_layout(parts.text(), "cluster.toml", inputs);
+std::shared_ptr<const pipeline::Assessed> state_met_goals(SpecParts& parts, SpecJudge& judge) {
+  const pipeline::Opened layout = pipeline::read_layout(parts.text(), "cluster.toml", judge.inputs);
   const bool has_zones = layout.cluster && std::ranges::count(layout.cluster->topology.places, model::Level::zone,
                                                               &model::Place::level) > 1;
-  const std::array<std::string, 2> goals = goals_for(has_zones ? "zone" : "node");
-  for (const std::string& goal : goals) {
-    const std::string met = parts.goals;
-    parts.goals += goal;
-    const pipeline::Assessed assessed = assess_parts(parts, inputs);
-    if (meets_its_goals(assessed) && (&goal == &goals.front() || assessed.compose.empty())) continue;
-    parts.goals = met + "# The next goal is not met yet. `swarmplan report` says what it needs.\n# " + goal;
-    return;
+  const auto [of_managers, of_application] = goals_for(has_zones ? "zone" : "node");
+  const std::string not_met = "# The next goal is not met yet. `swarmplan report` says what it needs.\n# ";
+  if (!meets_its_goals(*judge.assess({.name = parts.name, .nodes = parts.nodes, .goals = of_managers}))) {
+    parts.goals = not_met + of_managers;
+    return nullptr;
   }
+  parts.goals = of_managers + of_application;
+  auto assessed = judge.assess(parts);
+  if (!meets_its_goals(*assessed) || !assessed->compose.empty()) parts.goals = of_managers + not_met + of_application;
+  return assessed;
 }
 
 void suggest_first_goal(SpecParts& parts) { parts.goals = "# " + goals_for("node").front(); }

@@ -59,7 +59,7 @@ class TextReading {
       return set_evaluated(conversion_, value_, docker::evaluate(*parts, values_), path_);
 
     docker::Template open = without_deciding_variables(*parts);
-    set_unknown(conversion_, value_, with_values(open), path_);
+    set_unknown(conversion_, value_, docker::bind_values(open, values_).value_or(docker::Template()), path_);
     // Most unset variables need no open text, because the text itself still has them.
     const bool says_more =
         conversion_.scope_at(value_.where) != conversion_.scope || docker::print_template(open) != value_.text;
@@ -99,15 +99,6 @@ class TextReading {
       open[index] = {.text = std::move(now.text)};
     }
     return open;
-  }
-
-  docker::Template with_values(const docker::Template& open) const {
-    docker::Template parts = docker::bind_values(open, values_).value_or(docker::Template());
-    if (conversion_.hosts_fill_defaults || !has_same_form_by_default(open)) return parts;
-    for (docker::TemplatePart& part : parts)
-      if (docker::Evaluated by_default = docker::evaluate({part}, {}); by_default.is_complete())
-        part = {.text = std::move(by_default.text)};
-    return parts;
   }
 
   Conversion& conversion_;

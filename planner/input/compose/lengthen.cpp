@@ -75,7 +75,7 @@ void lengthen_networks(yaml::YamlValue& service) {
 void lengthen_dependencies(yaml::YamlValue& service) {
   yaml::YamlValue* needs = yaml::value_in(service, "depends_on");
   const auto is_name = [](const yaml::YamlValue& item) {
-    return item.is_scalar() && !docker::holds_variable(item.text);
+    return item.is_scalar() && !item.open && !docker::holds_variable(item.text);
   };
   if (needs == nullptr || !needs->is_sequence() || !std::ranges::all_of(needs->items, is_name)) return;
   yaml::YamlValue map = yaml::new_mapping(*needs);

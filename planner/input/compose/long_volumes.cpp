@@ -7,6 +7,7 @@
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/short_syntax.hpp"
 #include "planner/base/docker/template.hpp"
+#include "planner/base/text/ascii.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/input/compose/steps.hpp"
 
@@ -15,6 +16,14 @@ namespace {
 
 bool is_path(std::string_view source) {
   return source.starts_with('.') || source.starts_with('/') || source.starts_with('~');
+}
+
+bool is_drive_letter(char each) { return text::is_ascii_alnum(each) && !text::is_digit(each); }
+
+/// Compose takes C:\data and \\host\share as absolute on every system, because the engine may run on Windows.
+bool is_windows_path(std::string_view source) {
+  const bool has_drive = source.size() > 2 && is_drive_letter(source[0]) && source[1] == ':';
+  return source.starts_with("\\\\") || (has_drive && (source[2] == '\\' || source[2] == '/'));
 }
 
 void add_option(Conversion& conversion, yaml::YamlValue& map, const std::string& option, const yaml::YamlValue& at,
@@ -37,7 +46,7 @@ void settle_path(Conversion& conversion, yaml::YamlValue& map, const std::string
   yaml::YamlValue* source = yaml::value_in(map, "source");
   const yaml::YamlField* type = map.find("type");
   if (source == nullptr || source->text.empty() || type == nullptr || type->value.text != "bind") return;
-  if (source->text.starts_with('/') || source->text.starts_with('$')) return;
+  if (source->text.starts_with('/') || source->text.starts_with('$') || is_windows_path(source->text)) return;
   if (!source->text.starts_with('~')) {
     const std::string from_spec = conversion.from_spec(map.where, source->text);
     source->text = from_spec == "." ? "./" : "./" + from_spec;
@@ -61,6 +70,15 @@ void settle_tmpfs(Conversion& conversion, yaml::YamlValue& map, const std::strin
   *size = yaml::new_plain(fmt::format("{}", *bytes), *size);
 }
 
+/// A plan prints a mount in the short form, unless only its target has a variable.
+void keep_open_text(const Conversion& conversion, const yaml::YamlValue& item, yaml::YamlValue& map) {
+  const std::vector<std::string> parts = docker::split_template(docker::print_template(item.open->parts), ':');
+  if (parts.size() == 1 || docker::holds_variable(parts[0]) || (parts.size() > 2 && docker::holds_variable(parts[2])))
+    map.open = item.open;
+  else
+    set_open_parts(conversion, *yaml::value_in(map, "target"), docker::parts_in(parts[1]));
+}
+
 void lengthen_volume(Conversion& conversion, yaml::YamlValue& item, const std::string& path) {
   const std::vector<std::string> parts = docker::split_template(item.text, ':');
   // What the source is, and which options there are, is known only at deploy time.
@@ -69,7 +87,7 @@ void lengthen_volume(Conversion& conversion, yaml::YamlValue& item, const std::s
   if (parts.size() > 3 || gap)
     return conversion.error(item, path,
                             fmt::format("\"{}\" is not a volume: write SOURCE:TARGET[:OPTIONS]", item.text));
-  if (parts.size() > 1 && parts[0].size() == 1 && !is_path(parts[0]))
+  if (parts.size() > 1 && parts[0].size() == 1 && is_drive_letter(parts[0][0]))
     return conversion.beyond_swarm(item, path,
                                    fmt::format("docker takes the volume {} for the drive of a Windows path", parts[0]),
                                    "give the volume a name of two letters or more");
@@ -81,7 +99,7 @@ void lengthen_volume(Conversion& conversion, yaml::YamlValue& item, const std::s
     for (const std::string& option : docker::split_template(parts[2], ','))
       if (option != "z" || is_path(parts[0]))  // the engine labels a volume for SELinux by itself
         add_option(conversion, map, option, item, path);
-  map.open = item.open;  // It has no variable with a value, and a plan prints it in the short form.
+  if (item.open) keep_open_text(conversion, item, map);
   item = std::move(map);
 }
 

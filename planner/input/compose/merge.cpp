@@ -53,12 +53,16 @@ std::string identity_of_port(const yaml::YamlValue& port, bool across_files) {
 }
 
 /// Of the items of a list that have the same result, only one stays.
-std::string identity_of(const yaml::YamlValue& item, std::string_view list, bool across_files) {
+std::string identity_of(const yaml::YamlValue& item, std::string_view list, bool across_files,
+                        const Conversion* conversion) {
   if (list == "services.*.ports" && item.is_mapping()) return identity_of_port(item, across_files);
   if (list == "services.*.volumes") return target_of_mount(item);
   if (list == "services.*.secrets") return target_of_grant(item, "/run/secrets/");
   if (list == "services.*.configs") return target_of_grant(item, "/");
-  if (list == "services.*.env_file") return text_in(item, "path");
+  if (list == "services.*.env_file" || list == "services.*.label_file") {  // One name may be in several folders.
+    const std::string path = item.is_scalar() ? item.text : text_in(item, "path");
+    return conversion == nullptr ? path : conversion->from_spec(item.where, path);
+  }
   const yaml::YamlValue* resource = item.get("discrete_resource_spec");
   return resource != nullptr ? text_in(*resource, "kind") : whole_text(item);
 }
@@ -148,10 +152,10 @@ class Merger {
   void add_items(yaml::YamlValue& list, std::vector<yaml::YamlValue> items, Row row, bool across_files) {
     std::map<std::string, std::size_t> places;
     for (std::size_t i = 0; i < list.items.size(); ++i)
-      places.emplace(identity_of(list.items[i], path_of(row), across_files), i);
+      places.emplace(identity_of(list.items[i], path_of(row), across_files, conversion_), i);
     for (yaml::YamlValue& item : items) {
       if (item.tag == "!reset") continue;
-      const std::string identity = identity_of(item, path_of(row), across_files);
+      const std::string identity = identity_of(item, path_of(row), across_files, conversion_);
       const auto place = places.find(identity);
       if (place == places.end()) {
         if (!across_files) places.emplace(identity, list.items.size());
@@ -178,11 +182,13 @@ class Merger {
 
   /// If only their values make two ports equal, then other values would give the stack both.
   void fix_numbers(yaml::YamlValue& earlier, yaml::YamlValue& later) {
-    yaml::YamlValue *one = yaml::value_in(earlier, "published"), *other = yaml::value_in(later, "published");
-    if (one == nullptr || other == nullptr ||
-        docker::print_template(open_parts(*one)) == docker::print_template(open_parts(*other)))
-      return;
-    for (yaml::YamlValue* number : {one, other}) fix_value(*conversion_, *number, "services." + service_ + ".ports");
+    for (const std::string_view key : {"published", "target"}) {
+      yaml::YamlValue *one = yaml::value_in(earlier, key), *other = yaml::value_in(later, key);
+      if (one == nullptr || other == nullptr || one->text != other->text ||
+          docker::print_template(open_parts(*one)) == docker::print_template(open_parts(*other)))
+        continue;
+      for (yaml::YamlValue* number : {one, other}) fix_value(*conversion_, *number, "services." + service_ + ".ports");
+    }
   }
 
   Conversion* conversion_;

@@ -109,8 +109,9 @@ void Settler::mapping(yaml::YamlValue& map, std::string_view table, const std::s
     else if (key == nullptr)
       unknown(entry, table, here);
     if (key == nullptr) return true;
-    if (key->treatment != docker::Treatment::taken) return false;  // other steps handle it, whatever its type
-    if (entry.value.tag == "!reset") return false;                 // merging removes the key, whatever its value
+    // Other steps handle a key that the stack will not have, whatever its type.
+    if (key->treatment != docker::Treatment::taken && key->outcome != docker::Outcome::kept) return false;
+    if (entry.value.tag == "!reset") return false;  // merging removes the key, whatever its value
     if (entry.value.is_null() && !conversion_.as_written && is_replaced_whole(*key)) return false;  // and so does null
     if (entry.value.is_null() && (key->value.shapes & docker::kNull) == 0) return true;
     if (key->path != "services.*.env_file") value(entry.value, *key, here);

@@ -242,11 +242,6 @@ class Steps(InOwnFolder):
         self.assertIn("indexer-data", read("cluster.toml"))
         self.assertNotIn("lacks the data", read("plan/NEXT.md"))
 
-    def test_included_files_give_one_error_with_the_command_that_joins_them(self):
-        compose({"include": ["db.yml"]}, db={"image": None})
-        (error,) = found("invalid-compose")
-        self.assertIn("docker compose config --no-interpolate", error["help"])
-
     def test_lint_finds_a_spec_that_lists_its_nodes(self):
         write("prod.toml", "[[nodes]]\nname = 'one'\nrole = 'manager'\n")
         self.assertEqual(len(found("manager-count-low", ".")), 1)

@@ -75,10 +75,25 @@ class Project:
 
     def write_files(self):
         services = {name: self.service(name) for name in ("web", "api")}
-        write(self.files[0], yaml.safe_dump({"services": services, "volumes": {"rows": {}}}))
+        top = {"services": services, "volumes": {"rows": {}}}
+        if not self.as_written and self.chance.random() < 0.5:
+            self.move_into_other_files(top)
+        write(self.files[0], yaml.safe_dump(top))
         for name in self.files[1:]:
             override = {key: value for key, value in self.service("web").items() if key != "ports"}
             write(name, yaml.safe_dump({"services": {"web": override}}))
+
+    def move_into_other_files(self, top):
+        """The service web extends one in another folder, and an included project with its own .env has api."""
+        base = {key: value for key, value in self.service("web").items() if key != "ports"}
+        write(self.folder + "common/base.yml", yaml.safe_dump({"services": {"base": base}}))
+        top["services"]["web"]["extends"] = {"file": "common/base.yml", "service": "base"}
+        write(self.folder + "api/compose.yml", yaml.safe_dump({"services": {"api": top["services"].pop("api")}}))
+        top["include"] = ["api/compose.yml"]
+        names = self.chance.sample(["TAG", "COUNT", "EXTRA", "lower"], 2)
+        write(self.folder + "api/.env", "".join(f"{name}='{self.chance.choice(CHOICES[name])}'\n" for name in names))
+        for folder in "common", "api":
+            write(f"{self.folder}{folder}/web.env", f"FOLDER={folder}\nOWN=${{MODE}}/x\n")
 
     def write_spec(self):
         spec = LAYOUT + "[stack]\n" + AT_DEPLOY * self.at_deploy

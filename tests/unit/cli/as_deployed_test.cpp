@@ -45,13 +45,22 @@ std::multiset<std::string> positions_in(const nlohmann::json& findings) {
 
 }  // namespace
 
-TEST_CASE("keys that deploy ignores or refuses change no verdict") {
-  for (const std::string key : {"profiles: [prod]", "tmpfs: /var/lib/postgresql/data", "scale: 0",
-                                "network_mode: 'service:web'", "mem_reservation: 900g"}) {
+TEST_CASE("keys that deploy ignores change no verdict") {
+  for (const std::string key : {"tmpfs: /var/lib/postgresql/data", "network_mode: 'service:web'"}) {
     const GivenStack given(kWeb + "  db: {image: 'postgres:17', " + key + "}\n");
     const nlohmann::json with_key = GivenStack::application();
     given.folder.write("stack.yml", kVersion + "services:\n" + kWeb + "  db: {image: 'postgres:17'}\n");
     CHECK_MESSAGE(with_key["parts"] == GivenStack::application()["parts"], key);
+  }
+}
+
+TEST_CASE("a file with a key that deploy refuses has the verdict of its conversion") {
+  for (const std::string key : {"profiles: [prod]", "scale: 0", "mem_reservation: 900g"}) {
+    const GivenStack given(kWeb + "  db: {image: 'postgres:17', " + key + "}\n");
+    const nlohmann::json with_key = GivenStack::application();
+    CHECK_MESSAGE(with_key["only_if"].dump().find("conversion") != std::string::npos, key);
+    given.folder.write("stack.yml", kVersion + "services:\n" + kWeb + "  db: {image: 'postgres:17'}\n");
+    CHECK_MESSAGE(with_key["parts"] != GivenStack::application()["parts"], key);
   }
 }
 

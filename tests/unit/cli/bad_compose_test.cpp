@@ -48,7 +48,7 @@ std::vector<Case> cases() {
       {"a service twice", good + "  api: {image: other}\n", "invalid-compose", 4, "api is written twice"},
       {"anchor to nothing", "services:\n  api: *api\n", "invalid-syntax", 2, "is not defined above"},
       {"anchor of itself", "services:\n  api: &api\n    x-more: *api\n", "invalid-syntax", 2, "alias of itself"},
-      {"two documents", good + "---\nservices: {}\n", "invalid-compose", 4, "another document"},
+      {"a list as second document", good + "---\n- services\n", "invalid-compose", 5, "not a mapping"},
       {"empty", "", "invalid-compose", 1, "not a mapping"},
       {"a list", "- services\n", "invalid-compose", 1, "not a mapping"},
       {"no services", "services:\n", "invalid-compose", 1, "it has no services"},

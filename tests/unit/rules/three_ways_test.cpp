@@ -33,10 +33,10 @@ bool is_among(const rules::Rule& rule, std::initializer_list<std::string_view> n
 /// Returns true if the conversion corrects the rule's mistake, or drops the setting and says so. Such a mistake does
 /// not reach the Swarm.
 bool is_corrected(const rules::Rule& rule) {
-  return is_among(
-      rule, {"dollar-unescaped", "env-file-literal", "env-file-refused", "external-name-deprecated",
-             "mount-option-ignored", "network-refused", "port-misread", "proxy-labels-unread", "restart-not-obeyed",
-             "secret-name-fixed", "spread-ignored", "stack-key-ignored", "stack-key-too-new", "word-read-two-ways"});
+  return is_among(rule, {"dollar-unescaped", "env-file-literal", "env-file-refused", "external-name-deprecated",
+                         "mount-option-ignored", "network-refused", "port-misread", "proxy-labels-unread",
+                         "restart-not-obeyed", "secret-name-fixed", "spread-ignored", "stack-key-ignored",
+                         "stack-key-too-new", "target-twice", "word-read-two-ways"});
 }
 
 /// The conversion corrects no driver, file or option of a mount for which the deploy may choose another.

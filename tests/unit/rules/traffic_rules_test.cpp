@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "planner/commands/lint/lint.hpp"
-#include "tests/support/layout.hpp"
 #include "tests/support/judge.hpp"
+#include "tests/support/layout.hpp"
 
 namespace planner::test::traffic_rules_test {
 namespace {
@@ -118,7 +118,7 @@ TEST_CASE("the finding on a refused range of ports says how to write it") {
         "the long form takes one port; write a range in the short form: \"9000-9010:9000-9010/udp\"");
   CHECK(cure("{target: 80, published: 9000-9010}") ==
         "the long form takes one port; write a range in the short form: \"9000-9010:80\"");
-  CHECK(cure("'a:b'") == "correct the value, and check the file with docker stack config -c FILE");
+  CHECK(cure("'a:b'").starts_with("correct the value. If docker compose accepts it, run `swarmplan init`"));
 }
 
 TEST_CASE("subnets: overlaps, the ingress network's, what is none, and IPv6 alone") {

@@ -16,13 +16,12 @@ text::Finding word(const stackfile::StackFile& stack, const stackfile::StackTrou
       docker::find_compose_key("services.*", last) != nullptr)
     cure = fmt::format("if {} is indented too deep, move it to services.{}", last, trouble.service);
   if (is_form_of_compose(trouble)) cure = kConvertTheFile;
+  if (cure.empty() && !stack.planned)
+    cure = "correct the value. If docker compose accepts it, run `swarmplan init` instead, which converts the file";
   if (trouble.path == "version") cure = "version: \"3.8\"; lint then names the keys that this format lacks";
   return {
       .message = {fmt::format("{} has to be {}", trouble.path, trouble.detail), "docker stack deploy refuses the file"},
-      .help =
-          cure.empty()
-              ? "correct the value. If docker compose accepts it, run `swarmplan init` instead, which converts the file"
-              : cure};
+      .help = cure.empty() ? "correct the value, and check the file with docker stack config -c FILE" : cure};
 }
 
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {

@@ -47,9 +47,9 @@ TEST_CASE("what deploy refuses in a stack from compose files is reported at the 
 }
 
 TEST_CASE("with several compose files, the one with the mistake is named") {
-  const pipeline::Assessed assessed = with_compose(
-      {{"a.yml", "services:\n  web: { image: web:1 }\n"}, {"b.yml", "services:\n  web:\n\n    cap_add: [X, X]\n"}},
-      "[\"a.yml\", \"b.yml\"]");
+  const pipeline::Assessed assessed = with_compose({{"a.yml", "services:\n  web: { image: web:1 }\n"},
+                                                    {"b.yml", "services:\n  web:\n\n    stop_grace_period: soon\n"}},
+                                                   "[\"a.yml\", \"b.yml\"]");
   REQUIRE(assessed.compose.size() == 1);
   CHECK(assessed.compose[0].file == "b.yml");
   CHECK(assessed.compose[0].where.line == 4);
@@ -122,7 +122,8 @@ TEST_CASE("a lost setting that a process needs is reported, a key without effect
         Lines{"4 need-not-kept"});
   CHECK(std::ranges::count(reported("    volumes: [\"/srv:/data:z\"]\n"), "4 need-not-kept") == 1);
   CHECK(std::ranges::count(reported("    volumes: [\"/srv:/data:cached\"]\n"), "4 need-not-kept") == 0);
-  CHECK(std::ranges::count(reported("    volumes: [\"data:/data:z\"]\nvolumes: { data: {} }\n"), "4 need-not-kept") == 0);
+  CHECK(std::ranges::count(reported("    volumes: [\"data:/data:z\"]\nvolumes: { data: {} }\n"), "4 need-not-kept") ==
+        0);
   CHECK(reported("    privileged: false\n    devices: []\n    expose: [80]\n    depends_on: [web]\n").empty());
   CHECK(reported("    build: .\n") == Lines{"4 need-not-kept"});  // its image names no registry
 }

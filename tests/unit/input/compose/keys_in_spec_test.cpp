@@ -128,6 +128,7 @@ TEST_CASE("each key of Compose gives the same stack in the spec and in a compose
   for (const docker::KeyBranch* key : layout::direct_compose_keys()) {
     // The spec declares the objects itself, and a service that it names runs in spite of its profile.
     if (key->name == "image" || key->name == "secrets" || key->name == "configs" || key->name == "profiles") continue;
+    if (key->name == "extends") continue;  // Only a file has other services to extend.
     for (const std::string& layout : {kSwarm, kHosts})
       for (const std::string& value : values_for(*key)) {
         const std::string name(key->name), line = name + " = " + value + "\n";

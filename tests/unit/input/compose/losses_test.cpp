@@ -15,10 +15,10 @@ bool says(const std::string& text, std::string_view part) { return text.find(par
 
 }  // namespace
 
-TEST_CASE("a second YAML document is refused, unless it is empty") {
-  const ComposeResult two = run({service("") + "---\nservices: {b: {image: y}}\n"});
-  CHECK(says(wrong(two), "another document starts"));
-  CHECK(two.findings.front().where.line == 4);
+TEST_CASE("a second YAML document is merged over the first") {
+  const ComposeResult two = run({service("") + "---\nservices: {a: {user: app}, b: {image: y}}\n"});
+  CHECK(value_at(two, "services.a.user") == "app");
+  CHECK(value_at(two, "services.b.image") == "y");
   CHECK(wrong(run({service("") + "---\n"})) == "");
   CHECK(wrong(run({"---\n" + service("") + "...\n"})) == "");
 }
@@ -38,8 +38,8 @@ TEST_CASE("x- keys are removed and reported at every level") {
 }
 
 TEST_CASE("jobs get no update policy, global services no preferences") {
-  const ComposeResult job = run(
-      {service("    deploy: {mode: global-job, update_config: {parallelism: 2}, rollback_config: {delay: 5s}}\n")});
+  const ComposeResult job =
+      run({service("    deploy: {mode: global-job, update_config: {parallelism: 2}, rollback_config: {delay: 5s}}\n")});
   CHECK(value_at(job, "services.a.deploy.update_config") == "(none)");
   CHECK(says(reported(job, "services.a.deploy.update_config"), "Jobs may not have an update config"));
   CHECK(says(reported(job, "services.a.deploy.rollback_config"), "left out"));

@@ -151,7 +151,8 @@ TEST_CASE("the fix for hosts without brackets gives one node for each") {
 }
 
 TEST_CASE("the fix for extends in a service does not ask for YAML") {
-  CHECK(fix_in_services(kTwoRegions + "extends = 'other'\n") == "replace it with the keys of the other service");
+  CHECK(fix_in_services(kTwoRegions + "extends = 'other'\n") ==
+        "move the service into a Compose file, or write the keys of the other service here");
 }
 
 TEST_CASE("any other guess gets the example of its table, which is valid beside a layout") {

@@ -25,7 +25,7 @@ const std::map<std::string, std::string> kProject{
     {"spec/base.toml", kNodes},
     {"spec/cluster.toml",
      "# Köln\nextends = \"base.toml\"\n[stack]\ncompose = \"../app/my stack.yml\"\nenv_file = \"values.env\"\n"},
-    {"spec/values.env", "# grün\nLEVEL=2\n"},
+    {"spec/values.env", "COLOUR=grün\nLEVEL=2\n"},
     {"app/my stack.yml", kStack},
     {"app/web.env", "CITY=Köln\nLEVEL=2\n"},
     {"live/nodes.txt", kTable},
