@@ -112,7 +112,8 @@ void add_stack_files(Options& options, LiveArguments& swarm, VariableArguments& 
       "- reads standard input";
   options.front().more.required = false;  // --stack may take its place
   if (options.size() == 1) add_parts(options, swarm);
-  options.back().help = "Stack files, which are analysed without conversion, and more files of the same snapshot";
+  options.back().help =
+      "Stack files, which are converted only if Docker refuses them, and more files of the same snapshot";
   add_named_stacks(options, swarm);
   add_variables(options, variables);
 }

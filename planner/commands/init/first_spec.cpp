@@ -394,6 +394,9 @@ class SpecWriter {
     has_refusals_ = count_refusals(*plain) > 0;
     if (!plain->report) return;
     const NodesOfServices running = find_data(plain->report->facts);
+    const std::vector<std::string>& used = plain->report->facts.cluster.compose_source.files;
+    for (auto& [why, files] : found_.skipped)  // A variable can hide from the search that a file is included.
+      std::erase_if(files, [&](const std::string& file) { return std::ranges::count(used, file) > 0; });
     tell_of_missing(plain->report->facts.cluster.compose_source);
     const bool is_deployed = project_.host || !running.empty() || !deployed_name_.empty();
     ProjectPaths paths = settle_project_paths(plain->report->facts, read_, is_deployed);

@@ -7,6 +7,7 @@
 #include <tuple>
 
 #include "planner/base/text/visible_text.hpp"
+#include "planner/base/text/word_list.hpp"
 #include "planner/base/toml_text/print_toml.hpp"
 #include "planner/input/layout/format_spec.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
@@ -38,14 +39,15 @@ bool meets_its_goals(const pipeline::Assessed& assessed) {
   return assessed.report && std::ranges::none_of(assessed.report->findings, is_on_goal);
 }
 
-/// Returns the errors, and the warnings that a service may not start. Other nodes would not give it an image or a pin.
+/// Returns the errors, and the warnings that a service may not start. It leaves out the common ones that other nodes
+/// would not change, because each trial of nodes takes as long as a report.
 std::vector<text::Finding> flaws_of(const SpecParts& parts, SpecJudge& judge) {
   const auto assessed = judge.assess(parts);
   std::vector<text::Finding> findings = assessed->report ? assessed->report->findings : assessed->errors;
   std::erase_if(findings, [](const text::Finding& each) {
     const rules::Rule* rule = rules::find_rule(each.rule);
     const bool may_not_start = rule != nullptr && rule->harm == model::Harm::start;
-    return each.rule == "image-missing" || each.rule == "volume-left-behind" ||
+    return text::is_listed(each.rule, " image-missing network-too-small volume-left-behind ") ||
            each.severity < (may_not_start ? text::Severity::warning : text::Severity::error);
   });
   return findings;

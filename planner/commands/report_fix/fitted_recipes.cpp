@@ -119,8 +119,12 @@ FittedRecipes fit_recipes(const Project& project, const file_edits::WrittenInput
       if (const auto keys = in_spec.find(auto_fix.part); keys != in_spec.end())
         auto_fix.obstacle = fmt::format("it does not take over these keys of {}: {}", project.layout_name,
                                         text::enumerate({keys->second.begin(), keys->second.end()}));
-      if (!auto_fix.obstacle.empty()) continue;
       const model::Service& old = input.cluster.services[auto_fix.change.recipes.front().replacement.service];
+      if (const int file = old.image.where.file;
+          file > 0 && input.cluster.compose[at(file - 1)].named_by != model::ComposeFile::NamedBy::user)
+        auto_fix.obstacle = fmt::format("{} has the service, and other projects may use that file too",
+                                        input.cluster.compose_source.files[at(file)]);
+      if (!auto_fix.obstacle.empty()) continue;
       if (const std::string name = new_variable(input, old, ordered[i].written.files.front().second); !name.empty()) {
         auto_fix.obstacle =
             fmt::format("it needs the variable {}. Set it in an env file that the spec or --env-file names", name);

@@ -1,6 +1,7 @@
 // Finds the variables whose values decide the conversion. Only these values enter a written stack.
 #include <algorithm>
 #include <set>
+#include <span>
 
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/word_list.hpp"
@@ -21,9 +22,12 @@ bool decides_conversion(const Conversion& conversion, std::string_view path) {
   std::vector<std::string> keys = docker::split_template(path, '.');
   keys.resize(std::max<std::size_t>(keys.size(), 4));
   const std::string &key = keys[2], &below = keys[3];
-  if (keys[0] != "services")  // The key of a config may have dots.
-    return keys[0] == "include" ||
-           text::is_listed(path.substr(path.rfind('.') + 1), " driver environment external file ");
+  if (keys[0] == "include") return true;
+  if (keys[0] != "services")  // The key of an object may have dots, and so may its labels and options.
+    return text::is_listed(path.substr(path.rfind('.') + 1), " driver environment external file ") &&
+           std::ranges::none_of(std::span(keys).subspan(2), [](const std::string& each) {
+             return text::is_listed(each, " driver_opts labels options ");
+           });
   if (key == "scale" || (key == "deploy" && below == "replicas")) return conversion.divided_services.contains(keys[1]);
   if (key == "deploy") return below == "mode" || (below == "placement" && keys.back() != "max_replicas_per_node");
   if (key == "healthcheck") return below == "disable";

@@ -32,7 +32,11 @@ void take_inline_object(Conversion& conversion, yaml::YamlField& object, const s
   const std::string path = fmt::format("{}s.{}.{}", kind, object.key, key);
   const std::optional<yaml::YamlValue> source = yaml::take(object.value, key);
   if (!source || source->is_null()) return;
-  if (object.value.find("file") != nullptr || object.value.find("content") != nullptr)
+  const yaml::YamlValue* file = object.value.get("file");
+  if (is_external(object.value) || (file != nullptr && file->where.file <= 0 && source->where.file > 0))
+    return conversion.left_out(*source, path,
+                               file == nullptr ? "it is external, so it already exists" : "the spec gives it a file");
+  if (file != nullptr || object.value.find("content") != nullptr)
     return conversion.error(*source, path, "only one of file, content and environment may be set", "keep one of them");
   if (!source->is_scalar() || (has_variable && !docker::is_variable_name(source->text)))
     return conversion.error(*source, path, has_variable ? "it must be the name of a variable" : "it must be a text");

@@ -49,7 +49,7 @@ void settle_path(Conversion& conversion, yaml::YamlValue& map, const std::string
   if (source->text.starts_with('/') || source->text.starts_with('$') || is_windows_path(source->text)) return;
   if (!source->text.starts_with('~')) {
     const std::string from_spec = conversion.from_spec(map.where, source->text);
-    source->text = from_spec == "." ? "./" : "./" + from_spec;
+    source->text = from_spec == "." ? "./" : from_spec.starts_with('/') ? from_spec : "./" + from_spec;
   }
   conversion.rewritten(
       *source, path,

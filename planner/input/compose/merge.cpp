@@ -35,9 +35,10 @@ std::string whole_text(const yaml::YamlValue& value) {
 }
 
 std::string target_of_mount(const yaml::YamlValue& mount) {
-  if (mount.is_mapping()) return text_in(mount, "target");
   const std::vector<std::string> parts = docker::split_template(mount.text, ':');
-  return parts[parts.size() > 1 ? 1 : 0];
+  std::string target = mount.is_mapping() ? text_in(mount, "target") : parts[parts.size() > 1 ? 1 : 0];
+  while (target.ends_with('/')) target.pop_back();
+  return target;
 }
 
 std::string target_of_grant(const yaml::YamlValue& grant, std::string_view folder) {
@@ -163,9 +164,20 @@ class Merger {
       } else if (path_of(row) == "services.*.ports") {
         replace_port(list.items[place->second], std::move(item), across_files);
       } else {
+        if (conversion_ != nullptr) note_lost_variables(list.items[place->second], item, row);
         list.items[place->second] = std::move(item);
       }
     }
+  }
+
+  /// With other values, the earlier item might stay in the list.
+  void note_lost_variables(const yaml::YamlValue& earlier, const yaml::YamlValue& later, Row row) {
+    if (!earlier.open || !earlier.is_scalar()) return;
+    model::VariableNames names = docker::names_in(earlier.open->parts);
+    for (const std::string& name : docker::names_in(open_parts(later))) names.erase(name);
+    const std::string_view list = path_of(row);
+    fix_variables(*conversion_, later, names,
+                  "services." + service_ + "." + std::string(list.substr(list.rfind('.') + 1)));
   }
 
   /// Swarm has one port for all addresses. So of two equal ports in one file, one that is meant for all of them stays.

@@ -22,11 +22,6 @@
 namespace planner::compose {
 namespace {
 
-bool is_external(const yaml::YamlValue& object) {
-  const yaml::YamlField* external = object.find("external");
-  return external != nullptr && (external->value.is_mapping() || docker::docker_boolean(external->value.text) == true);
-}
-
 /// external: {name: X} is the old form of external: true, name: X.
 void settle_external(Conversion& conversion, yaml::YamlValue& object, const std::string& path) {
   yaml::YamlValue* external = yaml::value_in(object, "external");
@@ -164,6 +159,11 @@ void tell_new_volumes(Conversion& conversion, const yaml::YamlValue& volumes) {
 }
 
 }  // namespace
+
+bool is_external(const yaml::YamlValue& object) {
+  const yaml::YamlField* external = object.find("external");
+  return external != nullptr && (external->value.is_mapping() || docker::docker_boolean(external->value.text) == true);
+}
 
 yaml::YamlValue& add_digest_to_name(Conversion& conversion, yaml::YamlField& object, std::string_view kind,
                                     const std::string& digest, const yaml::YamlValue& at) {

@@ -72,8 +72,11 @@ EnvFiles::EnvFiles(Conversion& conversion, const yaml::YamlField& service)
   if (const yaml::YamlValue* own = service.value.get("environment"))
     for (const yaml::YamlField& entry : own->entries) {
       overridden_.insert(entry.key);
+      const model::Variables& values = conversion.scope_at(entry.value.where)->known;
       if (entry.value.is_scalar())
-        own_[entry.key] = settled(open_parts(entry.value), conversion.scope_at(entry.value.where)->known);
+        own_[entry.key] = settled(open_parts(entry.value), values);
+      else if (values.contains(entry.key))
+        own_[entry.key] = {{.text = values.at(entry.key)}};
     }
 }
 
@@ -94,8 +97,9 @@ void EnvFiles::put(std::string name, yaml::YamlValue value) {
 }
 
 /// Adds a name without value. It takes the value given now, else that of an earlier line, else that of the shell at
-/// deploy time.
+/// deploy time. The .env of an included project gives it none.
 void EnvFiles::add_bare(const yaml::YamlValue& at, const std::string& name) {
+  if (!conversion_.scope->known.contains(name) && conversion_.scope_at(at.where)->known.contains(name)) return;
   yaml::YamlValue value = yaml::new_text("", at);
   value.kind = yaml::YamlValue::Kind::null;
   if (conversion_.scope->known.contains(name) && earlier_.contains(name)) {  // fill_bare_names has the other case.

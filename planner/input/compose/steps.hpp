@@ -73,6 +73,9 @@ void read_label_files(Conversion& conversion, yaml::YamlValue& root);
 model::DotEnv find_dot_env(Conversion& conversion, const yaml::YamlValue& services);
 void rewrite_services(Conversion& conversion, yaml::YamlValue& root);
 void take_inline_objects(Conversion& conversion, yaml::YamlValue& root);
+
+/// Returns true for a network, volume, secret or config that must exist already, in the old form or in the new one.
+bool is_external(const yaml::YamlValue& object);
 void drop_ignored_keys(Conversion& conversion, yaml::YamlValue& root);
 void rewrite_objects(Conversion& conversion, yaml::YamlValue& root, model::ComposeObjects& objects);
 

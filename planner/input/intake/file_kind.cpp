@@ -38,6 +38,12 @@ bool is_yaml(std::string_view line) {
   return trimmed(line.substr(0, colon)).find_first_of("=[ \t") == std::string_view::npos;
 }
 
+/// A Compose file may have all its services from other files. A pipeline of GitLab has the same key, and also jobs.
+bool includes_only(std::string_view text, std::string_view first) {
+  return (first.starts_with("include:") || (first.starts_with("name:") && has_part(text, "\ninclude:"))) &&
+         !has_part(text, "script:");
+}
+
 constexpr Content kSpec{"a spec", "swarmplan report {0} judges it, and swarmplan plan {0} writes its files",
                         Wanted::spec};
 constexpr Content kStack{"a stack file",
@@ -54,7 +60,9 @@ std::optional<Content> content_of(std::string_view text) {
   if (holds_json(text)) return kDump;
   const std::string_view first = first_statement(text);
   if (is_yaml(first))
-    return is_stack_in_json(trimmed(text)) || has_services_key(text) ? std::optional(kStack) : std::nullopt;
+    return is_stack_in_json(trimmed(text)) || has_services_key(text) || includes_only(text, first)
+               ? std::optional(kStack)
+               : std::nullopt;
   const bool has_nodes = has_part(text, "manager") || has_part(text, "worker");
   return first.starts_with('[') && opens_section(first) && has_nodes ? std::optional(kSpec) : std::nullopt;
 }

@@ -1,7 +1,7 @@
 """projects.py SWARMPLAN: checks projects that use the whole Compose Specification. The expected values are those of
 `docker compose config` 5.5; against_compose.py asks Compose itself about random projects."""
 import json
-
+import os
 import yaml
 from deploy_runs import (LAYOUT, SWARMPLAN, deploy, empty_swarm, main, plan_files, read, run, swarmplan, without_client,
                          write)
@@ -68,6 +68,16 @@ class References(WithValues):
         web = filled_web()
         self.assertEqual((web["image"], web["environment"]), ("app:1", ["A=app", "B=web"]))
         self.assertEqual((web["labels"], web["volumes"][0]["source"]), ({"c": "web", "d": "file"}, "./common/conf"))
+
+    @without_client
+    def test_a_project_may_be_included_by_its_absolute_path_or_by_a_variable(self):
+        write("api/compose.yml", "services: {web: {image: web, volumes: ['/a:/conf/:ro', './conf:/conf:ro']}}")
+        write("compose.yml", "include: ['${FOLDER}/compose.yml']")
+        spec(env=f"FOLDER={os.getcwd()}/api\n")
+        self.assertEqual([mount["source"] for mount in filled_web()["volumes"]], [os.getcwd() + "/api/conf"])
+        write(".env", "FOLDER=api\n")
+        self.assertNotIn("not used", swarmplan("init", "-"))
+        self.assertIn("DOCKER REFUSES", swarmplan("report", "-", input=read("compose.yml")))
 
     @without_client
     def test_a_wrong_reference_is_named_at_its_line(self):
@@ -160,6 +170,17 @@ class InlineObjects(WithValues):
         self.assert_refuses("Give the variable KEY a value")
         write(".env", "KEY=x\n")
         self.assert_refuses("needs the variable TOKEN")
+
+    def test_an_external_secret_is_left_alone(self):
+        write("cluster.toml", read("cluster.toml") + "[secrets.key]\nexternal = true\n")
+        self.assert_refuses("docker secret create key FILE")
+
+    @without_client
+    def test_a_label_of_an_object_keeps_its_variable(self):
+        labels = {f"example.{word}": "${KEY}" for word in ("environment", "file", "driver")}
+        write("compose.yml", yaml.safe_dump({"services": {"web": {"image": "web"}},
+                                             "networks": {"default": {"labels": labels}}}))
+        self.assertNotIn("-secret", swarmplan("stack"))
 
     @without_client
     def test_docker_alone_is_told_what_to_create(self):

@@ -49,7 +49,7 @@ std::vector<Case> cases() {
       {"anchor to nothing", "services:\n  api: *api\n", "invalid-syntax", 2, "is not defined above"},
       {"anchor of itself", "services:\n  api: &api\n    x-more: *api\n", "invalid-syntax", 2, "alias of itself"},
       {"a list as second document", good + "---\n- services\n", "invalid-compose", 5, "not a mapping"},
-      {"empty", "", "invalid-compose", 1, "not a mapping"},
+      {"empty", "", "invalid-compose", 1, "it has no services"},
       {"a list", "- services\n", "invalid-compose", 1, "not a mapping"},
       {"no services", "services:\n", "invalid-compose", 1, "it has no services"},
       {"a service of text", "services:\n  api: box\n", "invalid-compose", 2, "must be a mapping"},

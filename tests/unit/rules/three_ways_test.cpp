@@ -39,9 +39,9 @@ bool is_corrected(const rules::Rule& rule) {
                          "stack-key-too-new", "target-twice", "word-read-two-ways"});
 }
 
-/// The conversion corrects no driver, file or option of a mount for which the deploy may choose another.
+/// The conversion corrects no driver, file, or target or option of a mount for which the deploy may choose another.
 bool is_left_to_deploy(std::string_view stack) {
-  return std::ranges::any_of(std::array{"driver: \"${V", "file: \"${V", ":z}"},
+  return std::ranges::any_of(std::array{"driver: \"${V", "file: \"${V", ":z}", ":/data}"},
                              [&](std::string_view part) { return stack.find(part) != std::string_view::npos; });
 }
 

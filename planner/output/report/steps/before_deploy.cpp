@@ -256,6 +256,9 @@ class DeploySteps {
 
   void add_deploy() {
     if (!cluster_.has_given_stacks()) return add("Deploy as plan/NEXT.md says.");
+    if (std::ranges::any_of(cluster_.stacks, &model::StackSource::needs_conversion))
+      return add("Docker refuses the files as they are, so write a spec that converts them, and deploy with it.",
+                 {"swarmplan init", "swarmplan deploy"});
     std::string words = record_.recipes.empty() ? "Deploy." : "From now on, deploy with all of these files.";
     if (facts_.typed.variables.find("--env-file") != std::string::npos)
       words += " Export your variables first, because Docker does not read their file.";

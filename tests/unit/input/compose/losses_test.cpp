@@ -248,10 +248,13 @@ TEST_CASE("a disabled health check stays disabled") {
         "(none)");
 }
 
-TEST_CASE("a config with content is refused once") {
-  const ComposeResult content = run({service("    configs: [c]\n") + "configs:\n  c: { content: text }\n"});
-  REQUIRE(content.findings.size() == 1);
-  CHECK(content.findings[0].message.find("configs.c.content: ") == 0);
+TEST_CASE("a config with content is external, and is named after that content") {
+  const auto with = [](const std::string& keys) {
+    return run({service("    configs: [c]\n") + "configs:\n  c: { " + keys + " }\n"});
+  };
+  CHECK(value_at(with("content: one"), "configs.c.external") == "true");
+  CHECK(value_at(with("content: one"), "configs.c.name") != value_at(with("content: two"), "configs.c.name"));
+  CHECK(says(wrong(with("content: one, file: c.txt")), "only one of file, content and environment"));
 }
 
 }  // namespace planner::test::losses_test

@@ -23,7 +23,7 @@ TEST_CASE("keys move to their place in a stack") {
     pids_limit: 100
     platform: linux/arm64
     shm_size: 64m
-    tmpfs: [/run, "/tmp:size=10m,noexec"]
+    tmpfs: [/run, "/tmp:size=10m,noexec,uid=5"]
     container_name: old-name
 )")});
   CHECK(wrong(result) == "");
@@ -37,7 +37,7 @@ TEST_CASE("keys move to their place in a stack") {
   CHECK(value_at(result, "services.a.volumes.1.tmpfs.size") == "10485760");
   CHECK(value_at(result, "services.a.networks.default.aliases") == "old-name");
   CHECK(value_at(result, "version") == "3.9");  // limits.pids
-  CHECK(reported(result, "services.a.tmpfs").find("left out: the options noexec") != std::string::npos);
+  CHECK(reported(result, "services.a.tmpfs").find("left out: the options uid=5,") != std::string::npos);
 }
 
 TEST_CASE("keys that deploy ignores are removed from the stack and reported with their line") {
@@ -330,8 +330,8 @@ TEST_CASE("invalid input gives one clear finding each") {
   CHECK(wrong(run({"services: {}\n"})).find("no service") != std::string::npos);
   CHECK(wrong(run({service("    restrat: no\n")})).find("does not know this key") != std::string::npos);
   CHECK(wrong(run({service("    networks: [gone]\n")})).find("gone is not defined") != std::string::npos);
-  CHECK(wrong(run({"services: {a: {build: .}}\n"})).find("it is built") != std::string::npos);
-  CHECK(wrong(run({service("    extends: {service: b}\n")})).find("refuses a file that has it") != std::string::npos);
+  CHECK(wrong(run({"services: {a: {user: app}}\n"})).find("it has no image") != std::string::npos);
+  CHECK(wrong(run({service("    extends: {service: b}\n")})).find("has no service b") != std::string::npos);
   CHECK(wrong(run({service("    network_mode: service:b\n")})).find("cannot share a network namespace") !=
         std::string::npos);
   CHECK(wrong(run({service("    deploy: {mode: global, replicas: 2}\n")})).find("no replicas") != std::string::npos);
