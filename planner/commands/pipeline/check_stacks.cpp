@@ -11,6 +11,7 @@
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/commands/pipeline/merge_stacks.hpp"
+#include "planner/commands/pipeline/partial_file.hpp"
 #include "planner/commands/pipeline/side_by_side.hpp"
 
 namespace planner::pipeline {
@@ -55,12 +56,17 @@ void keep_one_part(std::vector<text::Finding>& findings, const std::map<std::str
 rules::Checked run_on_written_file(const rules::FileAndLayout& in, const Ask& ask,
                                    std::vector<text::Finding> findings) {
   const rules::Inputs inputs{.files = {&in, 1}, .today = ask.today};
-  move_all(rules::run_rules(inputs), findings);
+  const PartialFile partial(in.stack);
+  const auto without_guesses = [&](std::vector<text::Finding> found) {
+    std::erase_if(found, [&](const text::Finding& each) { return partial.may_be_supplied(each); });
+    return found;
+  };
+  move_all(without_guesses(rules::run_rules(inputs)), findings);
   rules::Checked checked = rules::apply_allowances(std::move(findings), in.stack, ask.today);
   if (ask.file_rules != FileRules::with_practice) return checked;
   // Advice follows the other findings at the same position.
-  rules::Checked advice =
-      rules::apply_allowances(rules::run_rules(inputs, rules::is_practice), in.stack, ask.today, rules::is_practice);
+  rules::Checked advice = rules::apply_allowances(without_guesses(rules::run_rules(inputs, rules::is_practice)),
+                                                  in.stack, ask.today, rules::is_practice);
   move_all(std::move(advice.findings), checked.findings);
   move_all(std::move(advice.allowed), checked.allowed);
   return checked;
@@ -70,12 +76,13 @@ rules::Checked run_on_written_file(const rules::FileAndLayout& in, const Ask& as
 void add_findings_in_followed_files(const rules::Facts& facts, const ConvertedFile& converted,
                                     const rules::FileAndLayout& in, const Ask& ask, rules::Checked& checked) {
   const std::vector<model::ComposeFile>& files = facts.cluster.compose;
-  if (files.back().named_by == model::ComposeFile::NamedBy::user) return;
+  const PartialFile partial(in.stack);
   std::vector<text::Finding> findings;
   for (text::Finding& finding :
        check_written_file({converted.file, nullptr, in.layout, {&converted.file, 1}, in.swarm_judged}, ask).findings) {
-    if (finding.where.file <= 0 || files[at(finding.where.file - 1)].named_by == model::ComposeFile::NamedBy::user)
-      continue;
+    if (finding.where.file <= 0) continue;
+    const bool is_followed = files[at(finding.where.file - 1)].named_by != model::ComposeFile::NamedBy::user;
+    if (!is_followed && !partial.may_be_supplied(finding)) continue;
     finding.file = facts.cluster.compose_source.files[at(finding.where.file)];
     findings.push_back(std::move(finding));
   }
@@ -303,7 +310,9 @@ StackFindings check_stacks(rules::Facts& facts, std::vector<SingleStack> stacks,
       found.refused.push_back(error);
   for (text::Finding build : facts.cluster.compose_source.unnamed_builds) {
     build.rule = "image-missing";
-    if (ask.depth >= Depth::findings) found.kept.push_back(std::move(build));
+    const auto is_same = [&](const text::Finding& each) { return each.rule == build.rule && each.key == build.place; };
+    if (ask.depth >= Depth::findings && std::ranges::none_of(found.kept, is_same))
+      found.kept.push_back(std::move(build));
   }
   return found;
 }

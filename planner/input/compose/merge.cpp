@@ -165,6 +165,9 @@ class Merger {
         replace_port(list.items[place->second], std::move(item), across_files);
       } else {
         if (conversion_ != nullptr) note_lost_variables(list.items[place->second], item, row);
+        if (conversion_ != nullptr && !across_files && path_of(row) == "services.*.volumes")
+          conversion_->left_out(list.items[place->second], "services." + service_ + ".volumes",
+                                "the mount: a later one has the same target, and replaces it as in Compose");
         list.items[place->second] = std::move(item);
       }
     }

@@ -185,9 +185,8 @@ class StackReader {
     all.allowances.resize(all.files.size());
     for (const std::size_t file : stack.all_files()) all.allowances[file + 1] = std::move(own.allowances[file + 1]);
     std::ranges::move(own.copied, std::back_inserter(all.copied));
-    if (stack.given) return;  // Nothing is written.
     for (const auto needs : {&model::ComposeSource::absent_env_files, &model::ComposeSource::unnamed_builds}) {
-      std::ranges::copy(own.*needs, std::back_inserter(input.errors));
+      if (!stack.given) std::ranges::copy(own.*needs, std::back_inserter(input.errors));
       std::ranges::move(own.*needs, std::back_inserter(all.*needs));
     }
   }

@@ -176,9 +176,9 @@ class Findings(InOwnFolder):
         self.assertEqual(len(findings("overlay-unencrypted", "cluster.toml", "compose.yml")), 1)
         self.assertEqual(hints("cluster.toml", "compose.yml"), ["overlay-unencrypted"])
 
-    def test_an_env_file_as_a_mapping_is_told_to_become_a_path(self):
+    def test_an_env_file_as_a_mapping_is_left_to_the_conversion(self):
         project(web={**WEB, "env_file": [{"path": "local.env", "required": False}]})
-        self.assertIn("write only the path", findings("stack-refused", "compose.yml")[0]["help"])
+        self.assertIn("swarmplan init", findings("stack-refused", "compose.yml")[0]["help"])
 
 
 if __name__ == "__main__":

@@ -192,10 +192,10 @@ class Choices(InOwnFolder):
         write("up.sh", "docker compose config | yq 'del(.name)' >stack.yml\ndocker stack deploy -c stack.yml shop\n")
         swarmplan("report", ".", "--fail-on", "error")
 
-    def test_a_secret_from_a_variable_must_be_created(self):
+    def test_the_variable_of_a_secret_must_be_set(self):
         compose(top={"secrets": {"key": {"environment": "KEY"}}}, web={"image": "web", "secrets": ["key"]})
         init()
-        self.assertIn("| docker secret create key -", read("plan/NEXT.md"))
+        self.assertIn("First export `KEY`", read("plan/NEXT.md"))
 
 
 def planned_mounts(service):
@@ -273,7 +273,7 @@ class ProjectFolders(InOwnFolder):
         compose(web={"image": "web", "volumes": ["./conf:/conf:ro", "./htpasswd:/etc/users:ro"]})
         said = one_line(swarmplan("init").stderr)
         self.assertIn("configs: ./conf/a.conf and ./conf/sub/b.conf. Configs are not secret", said)
-        self.assertIn("secrets at the same paths: ./htpasswd.", said)
+        self.assertIn("suggest a password: ./htpasswd.", said)
 
 
 class Jobs(InOwnFolder):

@@ -184,8 +184,8 @@ class Others(InOwnFolder):
         for spec in ONE_STACK, LISTED:
             compose({"secrets": {"key": {"environment": "SHOP_KEY", "name": "shop-key"}}}, spec,
                     web={"secrets": ["key"]})
-            swarmplan("plan")
-            command = re.search(r".*docker secret create.*", read("plan/NEXT.md"))[0]
+            said = swarmplan("stack", "--values", *["--stack", "shop"] * (spec == LISTED)).stderr
+            command = re.search(r"printf .*docker secret create.*", said)[0]
             sent = subprocess.check_output(["sh", "-c", f'docker() {{ echo "$*"; cat; }}\n{command}'], text=True,
                                            env={**os.environ, "SHOP_KEY": "a %s  *"})
             self.assertEqual(sent, "secret create shop-key -\na %s  *")

@@ -210,6 +210,18 @@ class OnlyForCompose(WithValues):
         for each in found:
             self.assertIn("swarmplan init", each["help"])
 
+    @without_client
+    def test_no_finding_says_that_a_service_lacks_what_another_file_gives_it(self):
+        write("compose.yml", "include: [store/compose.yml]\nservices:\n"
+                             "  web:\n    extends: {file: base.yml, service: app}\n    volumes: ['rows:/rows:ro']\n"
+                             "  job:\n    extends: {file: base.yml, service: built}\n")
+        write("base.yml", "services: {app: {image: 'app:1'}, built: {build: .}}")
+        self.assertEqual({each["rule"] for each in findings("compose.yml") if each["severity"] == "error"},
+                         {"stack-key-refused"})
+        report = swarmplan("report", "compose.yml", "--details")
+        self.assertIn("services.job: it is built", report)
+        self.assertNotRegex(report, "object-undefined|services.web has no image")
+
     def test_init_and_its_printed_step_give_a_stack_that_docker_accepts(self):
         said = swarmplan("init")
         self.assertNotIn("not used", said)

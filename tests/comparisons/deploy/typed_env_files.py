@@ -55,4 +55,4 @@ MALFORMED = [
 
 # The program refuses these, and names the command that converts them.
 ENCODED = [("V=1\r\n".encode("utf-16"), "iconv -f UTF-16"), (b"V=1\rA=2\r", "tr '"),
-           (b"# f\xfcr alle\nV=1\n", "iconv -f WINDOWS-1252")]
+           (b"A=f\xfcr\nV=1\n", "iconv -f WINDOWS-1252")]

@@ -107,7 +107,7 @@ void tell_order(const stackfile::StackFile& stack, std::vector<text::Finding>& f
 text::Finding word_for_compose_file(const stackfile::StackFile& stack, const stackfile::StackTrouble& trouble) {
   text::Finding finding = word(stack, trouble);
   if (trouble.kind != Kind::no_effect && trouble.pattern != "services.*.build" && is_settled_by_conversion(trouble))
-    finding.help = std::string(kConvertTheFile);
+    finding.help = "keep it: `swarmplan init` writes a spec that converts this key for Swarm";
   return finding;
 }
 

@@ -107,8 +107,9 @@ TEST_CASE("two mounts with one target become one") {
   CHECK(wrong(shm) == "");
   CHECK(value_at(shm, "services.a.volumes") == "{type: tmpfs, target: /dev/shm/, tmpfs: {size: 1048576}}");
   CHECK(says(reported(shm, "services.a.shm_size"), "left out: a mount at /dev/shm"));
-  CHECK(says(wrong(run({service("    volumes: [\"vv:/x\", \"/y:/x/\"]\n") + "volumes: {vv: }\n"})),
-             "a second mount at /x"));
+  const ComposeResult twice = run({service("    volumes: [\"vv:/x\", \"/y:/x/\"]\n") + "volumes: {vv: }\n"});
+  CHECK(value_at(twice, "services.a.volumes") == "{type: bind, source: /y, target: /x/}");
+  CHECK(says(reported(twice, "services.a.volumes"), "a later one has the same target"));
 }
 
 TEST_CASE("sizes of a tmpfs become bytes") {
