@@ -184,7 +184,7 @@ class Others(InOwnFolder):
         for spec in ONE_STACK, LISTED:
             compose({"secrets": {"key": {"environment": "SHOP_KEY", "name": "shop-key"}}}, spec,
                     web={"secrets": ["key"]})
-            said = swarmplan("stack", "--values", *["--stack", "shop"] * (spec == LISTED)).stderr
+            said = swarmplan("stack", "--values", *["--stack", "shop"] * (spec == LISTED)).stderr.decode()
             command = re.search(r"printf .*docker secret create.*", said)[0]
             sent = subprocess.check_output(["sh", "-c", f'docker() {{ echo "$*"; cat; }}\n{command}'], text=True,
                                            env={**os.environ, "SHOP_KEY": "a %s  *"})
