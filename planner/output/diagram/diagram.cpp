@@ -10,8 +10,8 @@
 #include <set>
 #include <utility>
 
-#include "planner/analysis/edges/network.hpp"
 #include "planner/analysis/application/part_words.hpp"
+#include "planner/analysis/edges/network.hpp"
 #include "planner/analysis/failure/application_after.hpp"
 #include "planner/base/text/wording.hpp"
 
@@ -175,6 +175,8 @@ Diagram make_diagram(const model::Cluster& cluster, const quorum::Quorum* quorum
   if (!cluster.has_layout())
     diagram.headline = (diagram.failed.empty() ? "" : failure_words(diagram.failed) + ". ") +
                        "The nodes are made up, and the managers were not checked.";
+  if (std::ranges::any_of(cluster.stacks, &model::StackSource::needs_conversion))
+    diagram.headline = "As converted by swarmplan init. " + diagram.headline;
   add_places(simulation, failure.failure, diagram);
   add_declared(failure.failure, diagram);
   if (quorum != nullptr && cluster.has_layout() && diagram.failed.empty() && !diagram.quorum_lost)

@@ -204,6 +204,13 @@ class OnlyForCompose(WithValues):
         self.assertLessEqual({"conversion", "image-missing"}, {each["kind"] for each in conditions("compose.yml")})
 
     @without_client
+    def test_simulate_and_diagram_say_so_too(self):
+        write("layout.toml", LAYOUT)
+        simulated = run([SWARMPLAN, "simulate", "layout.toml", "compose.yml", "--fail", "fra.a"]).stdout
+        self.assertTrue(simulated.splitlines()[2].startswith("DOCKER REFUSES THE FILE AS WRITTEN"), simulated)
+        self.assertIn("As converted by swarmplan init", swarmplan("diagram", "compose.yml", "--format", "mermaid"))
+
+    @without_client
     def test_lint_has_errors_whose_fix_is_the_conversion(self):
         found = [each for each in findings("compose.yml") if each["rule"].startswith("stack-")]
         self.assertEqual([each["severity"] for each in found].count("error"), 2)

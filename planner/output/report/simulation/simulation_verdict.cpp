@@ -386,6 +386,8 @@ Section simulation_verdict(const Simulated& simulated) {
     add_quorum_kept(simulated, blocks);
   add_workers_left(simulated, blocks);
   add_working(simulated.cluster, hits, blocks);
+  const std::vector<Block> converted = conversion_section(simulated.cluster).blocks;
+  blocks.insert(blocks.begin(), converted.begin(), converted.end());
   return {"", std::move(blocks), Purpose::verdict};
 }
 

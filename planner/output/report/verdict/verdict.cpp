@@ -357,6 +357,18 @@ bool is_all_clear(const ReportContext& survey) {
          model::count_roles(survey.facts.cluster.topology).total() != 1;
 }
 
+Section conversion_section(const model::Cluster& cluster) {
+  Section section;
+  std::vector<std::string> refused;
+  for (const model::StackSource& stack : cluster.stacks)
+    if (stack.needs_conversion) std::ranges::move(model::files_of(cluster, stack), std::back_inserter(refused));
+  if (!refused.empty())
+    say(section, fmt::format("DOCKER REFUSES {} AS WRITTEN:", refused.size() == 1 ? "THE FILE" : "THE FILES"),
+        fmt::format("only Compose accepts {}. The result is about the stack that `swarmplan init` converts {} to",
+                    text::enumerate(refused), refused.size() == 1 ? "it" : "them"));
+  return section;
+}
+
 Section unread_section(const rules::Facts& facts, Length length) {
   const std::size_t errors_named = length == Length::screen ? 1 : 3;
   Section section;
@@ -368,13 +380,7 @@ Section unread_section(const rules::Facts& facts, Length length) {
                     : error.help.empty() ? ""
                                          : ". Fix: " + error.help));
   if (!section.blocks.empty()) say(section, "Until that is fixed, it is unknown what the application survives");
-  std::vector<std::string> refused;
-  for (const model::StackSource& stack : facts.cluster.stacks)
-    if (stack.needs_conversion) std::ranges::move(model::files_of(facts.cluster, stack), std::back_inserter(refused));
-  if (!refused.empty())
-    say(section, fmt::format("DOCKER REFUSES {} AS WRITTEN:", refused.size() == 1 ? "THE FILE" : "THE FILES"),
-        fmt::format("only Compose accepts {}. This report is about the stack that `swarmplan init` converts {} to",
-                    text::enumerate(refused), refused.size() == 1 ? "it" : "them"));
+  std::ranges::move(conversion_section(facts.cluster).blocks, std::back_inserter(section.blocks));
   return section;
 }
 

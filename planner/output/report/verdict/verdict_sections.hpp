@@ -159,4 +159,7 @@ Survived managers_survive(const Outlook& outlook);
 /// The errors because of which the services are not known. Empty if there are none.
 Section unread_section(const rules::Facts& facts, Length length);
 
+/// Says which files Docker refuses, and that they are judged as converted. It is empty if there are none.
+Section conversion_section(const model::Cluster& cluster);
+
 }  // namespace planner::report
