@@ -22,7 +22,7 @@ ExitCode command(const DnsArguments& arguments, Streams& streams) {
   }
   planner::text::Sources read{{file, text}};
   const planner::pipeline::ResolvedName resolved =
-      planner::pipeline::resolve_name(text, file, from, arguments.down, arguments.format, input_files(read).read);
+      planner::pipeline::resolve_name(text, file, from, arguments.down, arguments.format, input_files(read));
   if (!resolved.valid) return report_invalid(resolved.findings, read, streams);
   if (!resolved.errors.empty()) return report_wrong_question(resolved.errors, streams);
   if (arguments.format == "text")

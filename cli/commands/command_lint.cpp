@@ -14,7 +14,6 @@
 #include "cli/commands/commands.hpp"
 #include "cli/commands/lint_steps.hpp"
 #include "cli/commands/stacks_in_folder.hpp"
-#include "cli/commands/today.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/console/error.hpp"
 #include "cli/console/patience.hpp"
@@ -23,6 +22,7 @@
 #include "cli/files/judged_input.hpp"
 #include "cli/files/layout_text.hpp"
 #include "cli/files/recipe_files.hpp"
+#include "cli/files/today.hpp"
 #include "cli/files/write_files.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/lint/baseline.hpp"
@@ -61,9 +61,9 @@ struct Reading {
   std::vector<std::string> folders{};       // that were searched
   std::map<fs::path, std::string> known{};  // names of files by their real path: a.yml and ./a.yml are one
   Forms forms{};
-  std::vector<std::string> left{};  // files and folders that were found and not read
-  std::set<std::string> recipes{};  // Comments of `report --fix` name these files.
-  std::set<std::string> merged{};   // These are the recipes, and the files that are deployed with them.
+  std::vector<std::string> left{};              // files and folders that were found and not read
+  std::set<std::string> recipes{};              // Comments of `report --fix` name these files.
+  std::set<std::string> merged{};               // These are the recipes, and the files that are deployed with them.
   std::set<std::string> found_specs{};          // These specs of `input.order` were found in a folder.
   std::vector<SkippedPath> unreadable_found{};  // These are errors unless the settings exclude them.
 
@@ -79,7 +79,8 @@ struct Reading {
     if (verbose) tell(streams, "{}: {}\n", path, words);
   }
   void keep(const std::string& name, Input opened) {
-    if (auto refused = planner::intake::refused_as_saved(opened.form, name)) input.as_saved.push_back(std::move(*refused));
+    if (auto refused = planner::intake::refused_as_saved(opened.form, name))
+      input.as_saved.push_back(std::move(*refused));
     sources[name] = std::move(opened.text);
     forms[name] = std::move(opened.form);
   }
@@ -253,7 +254,6 @@ std::set<std::string> inputs_of(const LintArguments& arguments, const LintSettin
 Reading read_named(const LintArguments& arguments, Streams& streams) {
   Reading reading{streams, arguments.verbose, arguments.root, arguments.fix && !arguments.diff};
   planner::lint::LintInput& input = reading.input;
-  input.today = today();
   input.working_folder = absolute_path(".") + "/";
   if (arguments.swarm.asked()) {
     const LayoutText swarm = read_layout("", arguments.swarm, streams);
@@ -310,7 +310,7 @@ struct Linter {
   Fixes fixes_for(const planner::lint::Linted& linted) {
     const auto judge_new = [&](const planner::text::Sources& sources) { return to_fix(judge(sources), sources); };
     const bool merged = arguments.merged.size() > 1 || arguments.swarm.stacks.size() > reading.input.stacks.size();
-    const planner::lint::MendOptions options{arguments.unsafe, merged, reading.input.today};
+    const planner::lint::MendOptions options{arguments.unsafe, merged, today()};
     Fixes fixes = find_fixes(reading.sources, to_fix(linted, reading.sources), options, reading.merged, judge_new);
     drop_unrewritable_files(fixes, reading.forms, streams);
     return fixes;

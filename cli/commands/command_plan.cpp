@@ -92,7 +92,8 @@ void print_outcome(const PlanArguments& arguments, const planner::pipeline::Plan
   const auto is_report = [](const Difference& each) { return each.before && each.path.starts_with("report."); };
   const bool is_unchanged = written.removed.empty() && std::ranges::all_of(written.changed, is_report) &&
                             std::ranges::count(written.changed, "report.txt", &Difference::path) == 0;
-  if (!arguments.diff && !arguments.quiet && difference.text.empty() && !is_unchanged) print(streams, body, Look::report);
+  if (!arguments.diff && !arguments.quiet && difference.text.empty() && !is_unchanged)
+    print(streams, body, Look::report);
   print_difference(arguments, difference, streams);
   tell(streams, notes);
   if (!arguments.diff) print(streams, result, Look::report);
@@ -137,8 +138,7 @@ std::optional<bool> check_by_record(const PlanArguments& arguments, const std::s
       *record, [&](const std::string& path) { return read(planner::text::path_from(folder, path)); });
   const std::optional<std::vector<std::string>> edited = edited_files_of_plan(arguments.directory);
   if (sources.absent.empty() || !edited) return std::nullopt;
-  tell(streams,
-       "note: {} {} not there. Only the other input files were checked, and not the values of variables.\n",
+  tell(streams, "note: {} {} not there. Only the other input files were checked, and not the values of variables.\n",
        planner::text::enumerate(sources.absent), sources.absent.size() == 1 ? "is" : "are");
   for (const std::string& path : sources.changed)
     tell(streams, "{}: has changed since the plan\n", planner::text::path_from(folder, path));
@@ -205,7 +205,7 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
   const std::string details = (fs::path(arguments.directory) / "report.txt").string();
   const planner::pipeline::Planned planned = planner::pipeline::plan(text, file, inputs, {columns, details});
   read[file] = text;
-  if (const auto stops = planner::pipeline::stops_among(planned.findings); planned.valid && !stops.empty())
+  if (const auto stops = planner::pipeline::stops_of_plan(planned.findings); planned.valid && !stops.empty())
     return report_stops(stops, read, streams);
   const auto by_findings = [&] {
     return exit_code_with_settings(planned.findings, arguments.fail_on, file, read, inputs.read, streams);

@@ -97,7 +97,7 @@ void add_stacks(SpecWithValues& values, DeployInput& input) {
     services[service.stack.empty() ? implied : service.stack].push_back(&service);
   for (FilledStack& filled : values.stacks) {
     const planner::pipeline::StopsForDeploy in_files =
-        planner::pipeline::stops_for_deploy(facts, filled, input.request.shared);
+        planner::pipeline::stops_for_deploy(facts, values.needs, filled, input.request.shared);
     RequestedStack stack{filled.name, filled.services_table, filled.as_written ? filled.files.back() : "", filled.after,
                          std::move(filled.read)};
     stack.stages = planner::deploy::stages_of(services[stack.name]);
@@ -117,7 +117,8 @@ void add_stacks(SpecWithValues& values, DeployInput& input) {
         stack.contents[{object.kind, object.name}] = std::move(*object.content);
       else
         stack.lacking_variables[{object.kind, object.name}] = object.variable;
-    stack.unpinned = in_files.unpinned;
+    stack.with_local_data = in_files.with_local_data;
+    stack.allows_two_writers = in_files.allows_two_writers;
     stack.allows_plain_overlays = in_files.allows_plain_overlays;
     input.request.stacks.push_back(std::move(stack));
     input.runs.push_back(client_run_of(filled));

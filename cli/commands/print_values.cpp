@@ -43,14 +43,10 @@ FilledStack file_of_hosts(const planner::report::Report& report, const std::stri
   return planner::pipeline::filled_host_file(report, of_edges);
 }
 
-FilledStack stack_of_swarm(const planner::pipeline::Assessed& assessed, const planner::model::FileLookup& read,
-                           const planner::model::Variables& shell) {
-  const planner::report::Report& report = assessed.report.value();
+FilledStack stack_of_swarm(const planner::report::Report& report, const std::vector<FilledStack>& stacks) {
   const planner::model::Cluster& cluster = report.facts.cluster;
   if (cluster.control != planner::model::Control::centralized)
     refuse_values(report, "the layout has no Swarm; add --file compose.yml for the file of its service hosts");
-  const std::vector<FilledStack> stacks =
-      planner::pipeline::filled_stacks(assessed, read, shell, planner::pipeline::Reader::docker);
   if (!cluster.lists_stacks()) return stacks.front();
   const planner::pipeline::ChosenStack chosen = planner::pipeline::choose_stack(cluster);
   if (chosen.source == nullptr) refuse_values(report, chosen.refusal);
@@ -93,12 +89,16 @@ ExitCode print_with_values(const PrintArguments& arguments, Streams& streams) {
   const planner::pipeline::Assessed assessed = planner::pipeline::assess_for_values(text, file, inputs);
   read[file] = text;
   if (!assessed.report) return report_invalid(assessed.errors, read, streams);
-  const FilledStack stack = arguments.file.empty() ? stack_of_swarm(assessed, inputs.read, shell)
+  std::vector<FilledStack> stacks;
+  if (arguments.file.empty() && assessed.report->facts.cluster.control == planner::model::Control::centralized)
+    stacks = planner::pipeline::filled_stacks(assessed, inputs.read, shell, planner::pipeline::Reader::docker);
+  const FilledStack stack = arguments.file.empty() ? stack_of_swarm(*assessed.report, stacks)
                                                    : file_of_hosts(*assessed.report, arguments.file);
   if (!stack.errors.empty()) return report_invalid(stack.errors, read, streams);
-  std::vector<planner::text::Finding> stops = planner::pipeline::stops_on_spec(assessed.report->facts, stack);
+  std::vector<planner::text::Finding> stops = planner::pipeline::stops_on_spec(assessed.report->facts, stack, stacks);
   for (const planner::pipeline::StoppingFinding& each : planner::pipeline::stopping_findings(*assessed.report))
     if (each.stack == stack.name || !arguments.file.empty()) stops.push_back(each.finding);
+  stops = planner::pipeline::stops_among(stops);
   if (!stops.empty()) return report_stops(stops, read, streams);
   refuse_defaults(stack);
   print(streams, stack.text);

@@ -9,6 +9,7 @@
 #include "cli/commands/commands.hpp"
 #include "cli/files/input_files.hpp"
 #include "cli/files/input_text.hpp"
+#include "planner/rules/services/local_data.hpp"
 
 namespace cli {
 
@@ -28,7 +29,8 @@ SpecWithValues read_spec_with_values(const std::string& spec, const std::vector<
   std::vector<planner::pipeline::FilledStack> stacks =
       planner::pipeline::filled_stacks(assessed, inputs.read, shell_variables(), planner::pipeline::Reader::deploy);
   std::vector<planner::pipeline::StoppingFinding> stops = planner::pipeline::stopping_findings(*assessed.report);
-  return {std::move(*assessed.report), std::move(stacks), std::move(stops)};
+  planner::application::DataNeeds needs = planner::rules::data_needs_of(assessed.report->facts);
+  return {std::move(*assessed.report), std::move(stacks), std::move(stops), std::move(needs)};
 }
 
 SpecWithValues read_files_with_values(const std::vector<std::string>& files, const std::string& name,
@@ -44,7 +46,10 @@ SpecWithValues read_files_with_values(const std::vector<std::string>& files, con
   }
   if (std::ranges::count(inputs.stacks, "-", &planner::model::GivenStack::name) > 1)
     throw Error(ExitCode::bad_input, "only one file of -c can be standard input or a pipe; save the others as files");
-  return {{}, {planner::pipeline::filled_files(name, inputs, shell_variables())}};
+  SpecWithValues values{{}, {planner::pipeline::filled_files(name, inputs, shell_variables())}};
+  values.report.facts.cluster.today = inputs.today;
+  values.needs = planner::pipeline::data_needs_of_files(inputs);
+  return values;
 }
 
 }  // namespace cli

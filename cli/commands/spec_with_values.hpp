@@ -14,6 +14,7 @@ struct SpecWithValues {
   planner::report::Report report;                      // It has no verdict and no findings.
   std::vector<planner::pipeline::FilledStack> stacks;  // in the order of their deploys
   std::vector<planner::pipeline::StoppingFinding> stops = {};
+  planner::application::DataNeeds needs = {};
 };
 
 /// The shell wins over `env_files`, which win over those of the spec. If the spec is invalid, this function prints the
@@ -21,7 +22,7 @@ struct SpecWithValues {
 SpecWithValues read_spec_with_values(const std::string& spec, const std::vector<std::string>& env_files,
                                      Streams& streams);
 
-/// Does the same for stack files without a spec, which are merged into the stack `name`. The report is empty.
+/// Does the same for stack files without a spec, which are merged into the stack `name`. The report has only the date.
 SpecWithValues read_files_with_values(const std::vector<std::string>& files, const std::string& name,
                                       const std::vector<std::string>& env_files, Streams& streams);
 

@@ -10,6 +10,7 @@
 #include "cli/console/error.hpp"
 #include "cli/files/input.hpp"
 #include "cli/files/input_text.hpp"
+#include "cli/files/today.hpp"
 #include "cli/process/process.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/commands/lint/found_files.hpp"
@@ -184,6 +185,7 @@ planner::model::InputFiles input_files(planner::text::Sources& read, const Varia
                                        const TextsByPath& known) {
   planner::model::InputFiles result;
   result.places = places;
+  result.today = today();
   result.working_folder = real_path(".").string();
   result.read = [&read, bounds, shelf = std::make_shared<Shelf>(Shelf{known})](
                     const std::string& path) -> planner::model::FileReading {

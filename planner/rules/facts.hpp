@@ -40,7 +40,6 @@ struct Facts {
   std::string spec_from_plan;  // the spec's folder, relative to the plan's
   model::Typed typed;
   bool with_stack_files = false;  // `lint` judges stack files on this layout afterwards
-  std::string today;              // "2026-12-31", for comments with a last day; empty: unknown
   model::Cluster cluster;
   std::optional<quorum::Quorum> quorum;
   std::optional<quorum::Quorum> now;  // of a running Swarm with managers down: which further losses it survives.

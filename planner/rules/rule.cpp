@@ -9,6 +9,7 @@ const Rule* find_rule(std::string_view name) {
   static const auto kByName = [] {
     std::unordered_map<std::string_view, const Rule*> rules;
     for (const Rule* rule : all_rules()) rules.emplace(rule->name, rule);
+    rules.emplace("database-on-mesh", rules.at("port-misread"));  // Users have stored this name.
     return rules;
   }();
   const auto found = kByName.find(name);

@@ -5,6 +5,7 @@
 #include <variant>
 #include <vector>
 
+#include "planner/analysis/application/data_needs.hpp"
 #include "planner/analysis/capacity/capacity.hpp"
 #include "planner/analysis/capacity/stack_room.hpp"
 #include "planner/base/model/cluster.hpp"
@@ -28,6 +29,12 @@ struct ServiceInFile {
   std::string_view stack_name = {};             // as in FileAndLayout
 };
 
+/// What the evaluator says about the data of the services of one stack.
+struct NeedsOfStack {
+  const application::DataNeeds* all = nullptr;  // null: the application was not judged
+  std::string_view prefix = {};                 // as in StackSource
+};
+
 /// A stack file, and its analysis on the layout of a spec.
 struct FileAndLayout {
   const stackfile::StackFile& stack;
@@ -39,6 +46,7 @@ struct FileAndLayout {
   const std::vector<const model::Service*>* traefiks = nullptr;
   bool one_swarm = false;  // the stacks of `files` certainly run together
   std::string_view stack_name = {};  // empty unless the user has named the stack
+  NeedsOfStack needs = {};
 };
 
 /// The services of all stacks, and whether their tasks fit.
@@ -98,8 +106,8 @@ struct Rule {
   std::string_view only_if = {};  // the condition of a verdict, if the harm is not certain; {} stands for the services
   bool judged = false;         // the rule reads the harm from the facts of the judge, which needs no finding to know it
   bool refused = false;        // an error means that `docker stack deploy` or the engine refuses it
-  /// Its errors keep `plan`, `stack` and `deploy` from going on, until a comment allows them. Each of them has
-  /// Finding::settings.
+  /// Its errors that have Finding::settings keep `plan`, `stack` and `deploy` from going on, until a comment allows
+  /// them.
   bool stops_stack = false;
   bool in_story = false;       // the report's verdict, table or cure covers it completely
   bool in_advice = false;      // its warnings and hints are steps of the report too, as errors are
@@ -130,7 +138,7 @@ std::span<const Rule* const> all_rules();
 
 std::span<const RuleGroup> rule_groups();
 
-/// Returns null for an unknown name.
+/// Also takes the name of a rule that another has replaced. Returns null for an unknown name.
 const Rule* find_rule(std::string_view name);
 
 /// The group of the rule, named after its folder.

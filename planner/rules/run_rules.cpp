@@ -83,7 +83,7 @@ struct RuleRun {
   void operator()(CheckOf<AllowanceInFile> check) const {
     if (const Facts* facts = inputs.facts)
       for (const text::Allowance& comment : facts->cluster.allowances)
-        add_at(check({comment, facts->today}), facts->file, comment);
+        add_at(check({comment, facts->cluster.today}), facts->file, comment);
     for (const FileAndLayout& in : inputs.files)
       for (const text::Allowance& comment : in.stack.allowances)
         add_at(check({comment, inputs.today}), in.stack.file, comment);
@@ -146,7 +146,7 @@ void drop_copies(std::vector<text::Finding>& findings) {
 
 bool stops_its_stack(const text::Finding& finding) {
   const Rule* rule = find_rule(finding.rule);
-  return rule != nullptr && rule->stops_stack && finding.severity == text::Severity::error;
+  return rule != nullptr && rule->stops_stack && finding.severity == text::Severity::error && !finding.settings.empty();
 }
 
 void sort_findings(std::vector<text::Finding>& findings) {
@@ -161,7 +161,7 @@ std::vector<UnusedAllowance> unused_allowances(std::string_view file, std::span<
   std::vector<UnusedAllowance> unused;
   for (const text::Allowance& allowance : allowances) {
     const Rule* rule = find_rule(allowance.rule);
-    if (rule == nullptr || allowance.reason.empty() || is_over(allowance, today) || !ran(*rule)) continue;
+    if (rule == nullptr || !text::is_in_force(allowance, today) || !ran(*rule)) continue;
     const auto by_it = [&](const Allowed& one) {
       return one.file == file && std::ranges::find(one.comments, allowance.where) != one.comments.end();
     };
@@ -173,7 +173,7 @@ std::vector<UnusedAllowance> unused_allowances(std::string_view file, std::span<
 bool is_allowed_anywhere(const Facts& facts, std::string_view rule, std::span<const text::Allowance> more) {
   const auto has_comment = [&](std::span<const text::Allowance> comments) {
     return std::ranges::any_of(comments, [&](const text::Allowance& each) {
-      return each.rule == rule && !each.reason.empty() && !is_over(each, facts.today);
+      return each.rule == rule && text::is_in_force(each, facts.cluster.today);
     });
   };
   return has_comment(facts.cluster.allowances) || has_comment(more) ||

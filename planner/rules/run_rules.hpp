@@ -53,7 +53,7 @@ void drop_repeated(std::vector<text::Finding>& findings, std::span<const Allowed
 /// Removes the findings that an earlier one equals. Specs may share files, and so may stacks.
 void drop_copies(std::vector<text::Finding>& findings);
 
-/// Returns true for an error of a rule with Rule::stops_stack.
+/// Returns true for an error of a rule with Rule::stops_stack that names the settings which do its harm.
 bool stops_its_stack(const text::Finding& finding);
 
 /// Sorts by file, position and rule.

@@ -28,6 +28,8 @@ add_script_test(request_path COMMAND comparisons/advice/request_path.py ${SWARMP
 add_random_test(worse_files 120 1000 comparisons/advice/worse_files.py)
 add_random_test(random_moves 200 2000 comparisons/advice/random_moves.py)
 add_random_test(random_advice 200 2000 comparisons/advice/random_advice.py)
+add_random_test(random_stops 130 2600 comparisons/advice/random_stops.py)
+add_random_test(random_ingress 150 3000 comparisons/advice/random_ingress.py)
 add_random_test(random_fixes 30 2000 comparisons/advice/random_fixes.py PROGRAM git)
 add_script_test(all_random_fixes PART quick COMMAND comparisons/advice/random_fixes.py ${SWARMPLAN} 150)
 add_script_test(random_comparisons COMMAND comparisons/advice/random_comparisons.py ${SWARMPLAN} 30)

@@ -57,9 +57,9 @@ model::InputFiles input_files_of(std::span<const text::SourceFile> files) {
 
 std::vector<text::Finding> judge_file(const text::SourceFile& file, std::span<const text::SourceFile> files) {
   const std::string name(file.name);
-  return lint::lint({{name, std::string(file.text)}}, {.order = {name}, .today = "2026-12-31"},
-                        input_files_of(files))
-      .findings;
+  model::InputFiles inputs = input_files_of(files);
+  inputs.today = "2026-12-31";
+  return lint::lint({{name, std::string(file.text)}}, {.order = {name}}, inputs).findings;
 }
 
 std::vector<std::string> rules_of(const std::vector<text::Finding>& findings) {

@@ -7,6 +7,7 @@
 #include "planner/analysis/advice/proposals.hpp"
 #include "planner/analysis/application/client_paths.hpp"
 #include "planner/analysis/application/dependencies.hpp"
+#include "planner/analysis/application/idle_managers.hpp"
 #include "planner/analysis/application/part_words.hpp"
 #include "planner/analysis/distribution/advice_words.hpp"
 #include "planner/analysis/distribution/quorum_advice.hpp"
@@ -378,6 +379,9 @@ void add_remaining_advice(const ProposalContext& context, Fix& fix) {
   if (!fix.rest.action.empty() || !fix.finding.empty()) return;
   fix.rest = beyond_nodes(context);
   if (fix.rest.action.empty()) fix.rest = what_it_needs(context);
+  if (context.cause == Cause::pinned && part.service.on_workers)
+    fix.rest.details = then(fix.rest.details, fmt::format("or let the managers run tasks: write `{}` under [stack]",
+                                                          application::kLineForActiveManagers));
 }
 
 }  // namespace planner::advice

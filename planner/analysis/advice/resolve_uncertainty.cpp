@@ -8,6 +8,7 @@
 #include "planner/analysis/advice/network_storage.hpp"
 #include "planner/analysis/application/asked_node.hpp"
 #include "planner/analysis/application/part_words.hpp"
+#include "planner/analysis/application/store_parts.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
@@ -63,7 +64,7 @@ bool has_open_constraint(const model::Cluster& cluster, const Part& part) {
 /// Returns true for a database with a primary, of which the spec does not say how it fails over.
 bool lacks_failover(const Part& part, Cause cause) {
   return part.kind == PartKind::database && cause == Cause::place && part.uncertainties.unsure &&
-         part.members.needs == 1;
+         !part.uncertainties.is_unplaced && part.members.needs == 1;
 }
 
 std::string storage_words(const model::Cluster& cluster, const Part& part) {
@@ -77,6 +78,20 @@ std::string storage_words(const model::Cluster& cluster, const Part& part) {
                      folder.mount_words(), words);
 }
 
+/// Returns a line for [database] or [storage], with the first region of the layout as its example.
+std::string regions_line(const model::Topology& topology) {
+  const auto region = std::ranges::find(topology.places, model::Level::region, &model::Place::level);
+  return fmt::format("regions = [\"{}\"]", region == topology.places.end() ? "REGION" : region->id);
+}
+
+std::string words_to_place(const model::Cluster& cluster, const Part& part) {
+  const bool is_database = part.kind == PartKind::database;
+  if (is_database ? !cluster.database : !cluster.storage)
+    return fmt::format("add `{}` and `regions` to [{}]", is_database ? "engine" : "driver", part.id);
+  return fmt::format("say under [{}] in which {} of the spec it is, as in `{}`", part.id,
+                     is_database ? "zones or regions" : "regions", regions_line(cluster.topology));
+}
+
 std::string words_to_resolve(const model::Cluster& cluster, const Part& part, Cause cause) {
   if (cause == Cause::limit) return "ask for fewer domains at once";
   if (cause == Cause::endpoint) return std::string(application::kAskEveryManager);
@@ -87,6 +102,9 @@ std::string words_to_resolve(const model::Cluster& cluster, const Part& part, Ca
   if (lacks_failover(part, cause))
     return "add `failover = \"automatic\"` to [database] if a standby in another zone or region takes over by itself. "
            "Otherwise the value is \"manual\"";
+  if (part.uncertainties.is_unplaced) return words_to_place(cluster, part);
+  if (part.kind == PartKind::storage && !part.checked() && !application::local_uses_of(*cluster.storage).empty())
+    return "keep the files in a bucket, or mount a volume for them";
   if ((part.kind == PartKind::database || part.kind == PartKind::storage) && !part.checked())
     return fmt::format("in `regions` of [{}], write the names that the spec gives its zones or regions", part.id);
   if (part.kind == PartKind::database && cause == Cause::place)
@@ -151,6 +169,8 @@ std::vector<std::string> lines_to_resolve(const model::Cluster& cluster, const P
   if (cause == Cause::cluster || (cause == Cause::settings && has_uncertain_quorum_size(part)))
     return quorum_lines(cluster, part);
   if (lacks_failover(part, cause)) return {"failover = \"automatic\"    # under [database]"};
+  if (part.uncertainties.is_unplaced)
+    return {fmt::format("{}    # under [{}]", regions_line(cluster.topology), part.id)};
   if (cause != Cause::storage || part.kind != PartKind::service) return {};
   if (cluster.prefers_labels() && !cluster.only_runs()) return {fmt::format("- {}=all", model::kDataLabel)};
   if (cluster.live) return {label_command(part.id, {fmt::format("{}=all", model::kDataLabel)})};

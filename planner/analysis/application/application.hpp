@@ -124,7 +124,7 @@ enum class RestartBlocker {
 /// Says whether losses can be evaluated for a part, or else why not.
 enum class Coverage {
   checked,
-  absent,   // The input lacks the part, or puts it in no region of the topology. The verdict omits the part.
+  absent,   // The input lacks the part, so the verdict omits it.
   idle,     // No member runs, or no member can run.
   unknown,  // The members may be anywhere.
 };
@@ -214,6 +214,7 @@ struct PartUncertainties {
   /// may be, when its exact zone is not known. For a service, the host is the one node that it asks for its routes.
   /// PartBasis::note gives the reason.
   std::optional<SetIndex> unsure;
+  bool is_unplaced = false;  // The spec does not say where the database or the storage is, so `unsure` has every place.
   std::optional<Uncertainty> if_lost;       // Applies if the loss takes a member.
   std::optional<Uncertainty> if_restarted;  // Applies if the part needs a member that Swarm restarts.
   std::optional<Uncertainty> always;        // Applies to every loss.
@@ -231,6 +232,7 @@ struct PartService {
   bool restarts_empty = false;  // After the loss of its node, a new task runs without the data.
   bool pinned = false;          // The constraints allow one node, or only nodes that the input does not show.
   bool separate_data = false;   // There are several tasks, and each has data that the others lack.
+  bool on_workers = false;      // Only the default of swarmplan limits its nodes: the managers run no tasks.
   bool agent = false;           // See ServiceRole::agent.
 };
 

@@ -8,6 +8,7 @@
 #include <set>
 #include <utility>
 
+#include "planner/base/catalogue/data_ports.hpp"
 #include "planner/base/docker/variables.hpp"
 
 namespace planner::application {
@@ -199,7 +200,8 @@ std::vector<model::Hazard> hazards_on_hosts(const model::Cluster& cluster) {
   for (const model::Service& service : cluster.services) {
     if (service.placeholder) return {};
     if (service.count() == 0) continue;
-    answers = answers || std::ranges::any_of(service.ports, &model::PortMapping::is_fixed_tcp);
+    for (const model::PortMapping& port : service.ports)
+      answers = answers || catalogue::is_port_for_clients(service, port);
     if (const model::VariableNames variables = variables_of_ports(service); !variables.empty()) {
       all_variables.insert(variables.begin(), variables.end());
       hazards.push_back(hazard_of_other_ports(
@@ -247,6 +249,7 @@ BalancerReach find_balancer_reach(const model::Cluster& cluster, const stackfile
   if (listeners.any() || has_managed) {
     std::ranges::sort(listeners.certain, {}, &stackfile::NodeRange::pool);
     if (!listeners.in_mesh) reach.answering = listeners.certain;
+    reach.in_mesh = listeners.in_mesh;
     const std::vector<OpenPort> closed = has_managed ? std::vector<OpenPort>() : closed_ports(cluster, nodes, asked);
     reach.hazards = hazards_of(cluster, closed, listeners_of(topology, nodes, closed), Certainty::condition);
     return reach;
@@ -266,8 +269,11 @@ BalancerReach find_balancer_reach(const model::Cluster& cluster) {
   const auto has_host_port = [](const model::Service& service) {
     return std::ranges::any_of(service.ports, &model::PortMapping::is_host);
   };
-  if (std::ranges::none_of(cluster.services, has_host_port)) return {};
-  return find_balancer_reach(cluster, stackfile::stack_to_judge(cluster));
+  const auto has_port = [](const model::Service& service) { return !service.placeholder && !service.ports.empty(); };
+  if (std::ranges::any_of(cluster.services, has_host_port))
+    return find_balancer_reach(cluster, stackfile::stack_to_judge(cluster));
+  const bool has_mesh = cluster.control == model::Control::centralized && !cluster.network.own_balancer;
+  return {.in_mesh = has_mesh && std::ranges::any_of(cluster.services, has_port)};
 }
 
 }  // namespace planner::application

@@ -15,12 +15,13 @@ inline constexpr const char* kUnansweredRule = "loadbalancer-unanswered";
 
 struct BalancerReach {
   /// Only these load balancers can answer; a node may be listed twice. Without a value, all of them count.
-  std::optional<std::vector<stackfile::NodeRange>> answering;
+  std::optional<std::vector<stackfile::NodeRange>> answering = {};
   /// No load balancer answers. All of them still count, because the hazards stop the services instead.
   bool none_answers = false;
   /// Each service has one if clients ask for its port, and no load balancer certainly has that open.
-  std::vector<model::Hazard> hazards;
-
+  std::vector<model::Hazard> hazards = {};
+  /// Requests to the load balancers of the Swarm pass the routing mesh.
+  bool in_mesh = false;
   /// Returns true if the node counts, or without `node` the machines of an autoscaled pool.
   bool counts(model::PoolIndex pool, std::optional<model::NodeIndex> node) const;
   /// Returns true unless a request to this load balancer is refused. It may also be one of an edge.

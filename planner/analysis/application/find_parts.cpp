@@ -12,6 +12,7 @@
 #include "planner/analysis/application/asked_node.hpp"
 #include "planner/analysis/application/conditions.hpp"
 #include "planner/analysis/application/dependencies.hpp"
+#include "planner/analysis/application/idle_managers.hpp"
 #include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/application/outside_parts.hpp"
 #include "planner/analysis/application/part_data.hpp"
@@ -77,6 +78,7 @@ class PartFinder {
   stackfile::DataPlaces places_;
   stackfile::StorageServers servers_;
   HazardsByService hazards_;
+  bool has_idle_managers_ = has_idle_managers(cluster_);
   std::map<const model::Service*, capacity::AddressRisk> addresses_;
   // The string keys below are the declared names of services.
   std::unordered_map<std::string_view, std::vector<std::size_t>> deployed_;  // The indices refer to Stack::services.
@@ -378,6 +380,8 @@ void PartFinder::add_service(const model::Service& declared) {
   // A global service for another platform, such as an agent for Windows, waits for such nodes.
   const auto names_platform = [](const model::Text& each) { return each->starts_with("node.platform."); };
   if (part.members.total == 0 && std::ranges::any_of(declared.constraints, names_platform)) part.required = false;
+  part.service.on_workers = has_idle_managers_ && declared.constraints.empty() && declared.arch.empty() &&
+                            (declared.as_written || !declared.on_written) && !declared.per_zone;
   part.service.agent =
       !on_hosts() && !cluster_.roles.empty() && cluster_.roles[at(&declared - cluster_.services.data())].agent;
   if (part.required && part.service.agent && part.members.total == 0 && part.checked() &&
@@ -409,7 +413,7 @@ Application find_parts(const model::Cluster& cluster, const stackfile::Stack& st
   for (const model::StackSource& source : cluster.stacks)
     if (source.error) application.parts.push_back(unread_part(source.prefix));
   application.parts.push_back(database_part(cluster, application));
-  application.parts.push_back(storage_part(cluster, application));
+  application.parts.push_back(storage_part(cluster, stack, application));
   index_domains(cluster, application);
   link_parts(cluster, application);
   for (Part& part : application.parts) need_separate_data(cluster, application, part);

@@ -115,13 +115,18 @@ std::optional<HeartbeatRisk> heartbeat_risk_of(const model::Cluster& cluster, co
   const Part* swarm = managers_in(cluster, application);
   if (swarm == nullptr) return std::nullopt;
   const Outcome outcome = outcome_of(application, *swarm, loss);
-  const int lost = swarm->members.up - outcome.left;
-  if (outcome.stops() || !docker::is_too_short(docker::heartbeat_of(cluster), lost)) return std::nullopt;
+  const std::optional<HeartbeatRisk> risk = heartbeat_risk_of(cluster, application, swarm->members.up - outcome.left);
+  if (outcome.stops() || !risk) return std::nullopt;
   const std::vector<HostIndex> workers = workers_of(cluster.topology, application);
-  if (count_in(workers, loss.down) == std::ssize(workers)) return std::nullopt;
-  return HeartbeatRisk{lost, docker::heartbeat_for(lost)};
+  return count_in(workers, loss.down) == std::ssize(workers) ? std::nullopt : risk;
 }
 
+std::optional<HeartbeatRisk> heartbeat_risk_of(const model::Cluster& cluster, const Application& application,
+                                               int lost) {
+  if (managers_in(cluster, application) == nullptr || !docker::is_too_short(docker::heartbeat_of(cluster), lost))
+    return std::nullopt;
+  return HeartbeatRisk{lost, docker::heartbeat_for(lost)};
+}
 std::string heartbeat_harm(const model::Cluster& cluster, const HeartbeatRisk& risk) {
   return fmt::format("the loss of {} may also restart tasks on healthy nodes",
                      risk.domain ? text::domain_name(cluster.topology.domains[*risk.domain].id)

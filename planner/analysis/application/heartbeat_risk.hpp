@@ -48,6 +48,9 @@ bool names_level(std::span<const model::SurvivalGoal> goals, std::string_view le
 std::optional<HeartbeatRisk> heartbeat_risk_of(const model::Cluster& cluster, const Application& application,
                                                const HostLoss& loss);
 
+/// Returns the risk of any loss that takes this many managers, and leaves a quorum and a worker.
+std::optional<HeartbeatRisk> heartbeat_risk_of(const model::Cluster& cluster, const Application& application, int lost);
+
 /// Describes the consequence for a message: "the loss of eu may also restart tasks on healthy nodes".
 std::string heartbeat_harm(const model::Cluster& cluster, const HeartbeatRisk& risk);
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "planner/analysis/application/idle_managers.hpp"
 #include "planner/base/text/wording.hpp"
 
 namespace planner::application {
@@ -61,6 +62,7 @@ std::string why_a_service_stops(const PartOutcome& hit) {
     case Cause::pinned:
       if (part.service.restart_blocker == RestartBlocker::global && part.service.data.exclusive_volume)
         return "only the node that has its cluster volume runs a task";
+      if (part.service.on_workers) return fmt::format("no worker is left, and {}", kWhyManagersAreIdle);
       return part.service.restart_blocker == RestartBlocker::label
                  ? "the input shows no other node with the label that it asks for"
                  : "no other node meets its constraints";

@@ -1,6 +1,6 @@
-// A database or a bucket counts only for the losses that take a place which its `regions` name. If they name no place
-// of the spec, it is not checked, as if the spec did not mention it. So saying more makes a verdict worse only where
-// the spec puts data into a place that is lost, misspells one, or declares that no standby takes over by itself.
+// A database or a bucket that the spec declares is always judged. It counts for the losses that take a place which its
+// `regions` name, or the node that its `host` names. If they name neither, the result is unknown for each loss that
+// might take it.
 #include "planner/analysis/application/store_parts.hpp"
 
 #include <fmt/format.h>
@@ -12,6 +12,7 @@
 #include "planner/analysis/application/outside_parts.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
 #include "planner/base/catalogue/database_engines.hpp"
+#include "planner/base/catalogue/served_product.hpp"
 #include "planner/base/catalogue/storage_drivers.hpp"
 #include "planner/base/model/reference_names.hpp"
 #include "planner/base/text/ascii.hpp"
@@ -71,13 +72,40 @@ Part out_of_reach(Part part, std::string_view product) {
   return part;
 }
 
-Part without_places(Part part, const CopyPlaces& copies) {
+/// A part that may be in any place of this level. It is outside the nodes, so their losses leave it alone.
+Part anywhere(Part part, const model::Topology& topology, model::Level level, std::string why,
+              Application& application) {
+  std::vector<HostIndex> places;
+  for (const model::PlaceIndex place : topology.places.indices())
+    if (topology.places[place].level == level && !topology.places[place].edge)
+      places.push_back(add_host(place, false, application));
+  part.members.total = part.members.up = 1;
+  part.uncertainties.unsure = application.sets.push_back(std::move(places));
+  part.uncertainties.is_unplaced = true;
+  part.basis.note = std::move(why);
+  return part;
+}
+
+/// `level` is that of the smallest place whose loss may take the part.
+Part without_places(Part part, const model::Topology& topology, const CopyPlaces& copies, model::Level level,
+                    Application& application) {
   std::string why = fmt::format("[{}] has no regions", part.id);
   if (!copies.elsewhere.empty())
     why = fmt::format("{} in the regions of [{}] {} in the spec", text::enumerate(copies.elsewhere), part.id,
                       copies.elsewhere.size() == 1 ? "is not a location" : "are not locations");
   if (!copies.hint.empty()) why += fmt::format(" ({})", copies.hint.substr(2));
-  return unchecked(std::move(part), copies.mistyped.empty() ? Coverage::absent : Coverage::unknown, std::move(why));
+  if (!copies.mistyped.empty()) return unchecked(std::move(part), Coverage::unknown, std::move(why));
+  return anywhere(std::move(part), topology, level, std::move(why), application);
+}
+
+/// Each host has a part of the files, so all of them are needed.
+Part on_each_service_host(Part part, const model::Topology& topology, const Application& application) {
+  const Part hosts = hosts_part(topology, application);
+  if (!hosts.checked()) return unchecked(std::move(part), Coverage::unknown, hosts.basis.not_checked);
+  part.members = hosts.members;
+  part.members.needs = part.members.total;
+  part.basis.note = "each service host has the files that were written through it";
+  return part;
 }
 
 /// Adds the copies outside the places of the spec, with the condition that no loss takes them.
@@ -175,16 +203,42 @@ void add_undeclared(const model::Topology& topology, const CopyPlaces& copies, A
 
 }  // namespace
 
+std::vector<std::string> local_uses_of(const model::Storage& storage) {
+  const catalogue::StorageDriver* driver = catalogue::find_storage_driver(storage.driver);
+  if (driver != nullptr && driver->local) return storage.uses;
+  std::vector<std::string> local;
+  for (const char* use : {"files", "builds", "deployments"})
+    if (std::ranges::find(storage.uses, use) == storage.uses.end()) local.emplace_back(use);
+  return local;
+}
+
+bool keeps_files_in_volumes(const model::Cluster& cluster, const stackfile::Stack& stack) {
+  const stackfile::DataPlaces places(stack);
+  const auto has_volume = [&](const model::Service& service) {
+    const catalogue::Product* product = catalogue::product_served(service);
+    const stackfile::KeptData data = places.of(service);
+    return (product == nullptr || !product->is_store()) && data.reach != stackfile::DataReach::none && !data.unmounted;
+  };
+  return cluster.control == model::Control::centralized && std::ranges::any_of(stack.services, has_volume);
+}
+
 Part database_part(const model::Cluster& cluster, Application& application) {
   Part part = new_part("database", PartKind::database);
   if (!cluster.database && cluster.written.database)
-    return unchecked(std::move(part), Coverage::absent, "[database] has no engine");
+    return anywhere(std::move(part), cluster.topology, model::Level::zone, "[database] has no engine", application);
   if (!cluster.database)
     return unchecked(std::move(part), Coverage::absent,
                      cluster.live ? "a snapshot shows no database outside the Swarm" : "the spec has no [database]");
   const model::Database& database = *cluster.database;
   const catalogue::DatabaseEngine& engine = *catalogue::find_database_engine(database.engine);
   const bool manual = database.failover == model::Failover::manual;
+  const std::optional<model::NodeIndex> node =
+      database.host.empty() ? std::nullopt : stackfile::StorageServers(cluster.topology).node_named(database.host);
+  if (node && database.hosting != model::Hosting::managed) {  // Whatever else it has, clients reach it only there.
+    add_fixed(application, {host_of(*node)}, part);
+    part.members.failover = model::Failover::manual;
+    return part;
+  }
   if (manual && database.regions.empty()) {
     add_primary_anywhere(cluster.topology, application, part);
     return part;
@@ -192,11 +246,11 @@ Part database_part(const model::Cluster& cluster, Application& application) {
   // Without a failover only the primary counts.
   const CopyPlaces copies =
       copies_in(cluster.topology, manual ? std::vector{database.regions.front()} : database.regions);
-  if (!copies.mistyped.empty()) return without_places(std::move(part), copies);
-  if (copies.places.empty()) {
-    const bool everywhere =
-        engine.region_free && database.hosting != model::Hosting::self && !manual && copies.count() != 1;
-    return everywhere ? out_of_reach(std::move(part), engine.product) : without_places(std::move(part), copies);
+  if (copies.places.empty() || !copies.mistyped.empty()) {
+    if (engine.region_free && database.hosting != model::Hosting::self && !manual && copies.count() != 1 &&
+        copies.mistyped.empty())
+      return out_of_reach(std::move(part), engine.product);
+    return without_places(std::move(part), cluster.topology, copies, model::Level::zone, application);
   }
   if (manual) {
     add_servers(cluster.topology, copies.places.front(), 1, application, part);
@@ -211,20 +265,28 @@ Part database_part(const model::Cluster& cluster, Application& application) {
   return part;
 }
 
-Part storage_part(const model::Cluster& cluster, Application& application) {
+Part storage_part(const model::Cluster& cluster, const stackfile::Stack& stack, Application& application) {
   Part part = new_part("storage", PartKind::storage);
   if (!cluster.storage && cluster.written.storage)
-    return unchecked(std::move(part), Coverage::absent, "[storage] has no driver");
+    return anywhere(std::move(part), cluster.topology, model::Level::region, "[storage] has no driver", application);
   if (!cluster.storage)
     return unchecked(std::move(part), Coverage::absent,
                      cluster.live ? "a snapshot shows no storage outside the Swarm" : "the spec has no [storage]");
   const catalogue::StorageDriver* driver = catalogue::find_storage_driver(cluster.storage->driver);
-  if (driver != nullptr && driver->local)
-    return unchecked(std::move(part), Coverage::absent,
-                     "the files are in volumes, which are judged with their services");
+  if (!local_uses_of(*cluster.storage).empty()) {
+    if (cluster.control == model::Control::decentralized)
+      return on_each_service_host(std::move(part), cluster.topology, application);
+    if (!keeps_files_in_volumes(cluster, stack))
+      return unchecked(std::move(part), Coverage::unknown,
+                       "no service has a volume for the files that stay on its node");
+    if (driver != nullptr && driver->local)
+      return unchecked(std::move(part), Coverage::absent,
+                       "the files are in volumes, which are judged with their services");
+  }
   if (driver != nullptr && driver->region_free) return out_of_reach(std::move(part), driver->company);
   const CopyPlaces copies = copies_in(cluster.topology, cluster.storage->regions);
-  if (copies.places.empty() || !copies.mistyped.empty()) return without_places(std::move(part), copies);
+  if (copies.places.empty() || !copies.mistyped.empty())
+    return without_places(std::move(part), cluster.topology, copies, model::Level::region, application);
   add_copies(copies, application, part);
   part.basis.note = copies.count() == 1 ? "the bucket survives the loss of a zone of its region"
                                         : "each region of [storage] has a full copy that the application can use";

@@ -132,6 +132,15 @@ model::Service scheduled(model::Service service, const StackRoom& room) {
 
 }  // namespace
 
+std::int64_t common_nodes(const std::vector<RoomRun>& one, const std::vector<RoomRun>& other) {
+  const auto end_of = [](const RoomRun& run) { return std::pair(run.pool, run.first.value() + run.count); };
+  std::int64_t count = 0;
+  for (auto a = one.begin(), b = other.begin(); a != one.end() && b != other.end(); ++(end_of(*a) < end_of(*b) ? a : b))
+    if (a->pool == b->pool)
+      count += std::max(0, std::min(end_of(*a), end_of(*b)).second - std::max(a->first, b->first).value());
+  return count;
+}
+
 std::vector<StackRoom> rooms_of(const model::Topology& topology, const std::vector<model::Service>& services) {
   stackfile::EligibleNodes nodes(topology);
   const Swarm swarm = swarm_of(topology, nodes.all());

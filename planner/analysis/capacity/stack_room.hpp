@@ -36,6 +36,9 @@ struct StackRoom {
 /// met.
 std::vector<StackRoom> rooms_of(const model::Topology& topology, const std::vector<model::Service>& services);
 
+/// Counts the nodes that are in both lists, which are in the order of the nodes.
+std::int64_t common_nodes(const std::vector<RoomRun>& one, const std::vector<RoomRun>& other);
+
 /// "only drained nodes meet its constraints, and drained nodes take no task"
 std::string only_idle_nodes(const StackRoom& room);
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "planner/base/catalogue/data_ports.hpp"
 #include "planner/base/docker/address.hpp"
 
 namespace planner::edges {
@@ -51,7 +52,8 @@ BalancedPorts balanced_ports(const model::Cluster& cluster) {
   BalancedPorts ports;
   for (const model::Service& service : cluster.services)
     for (const model::PortMapping& port : service.ports) {
-      if (!port.is_fixed() || !reaches_balancers(cluster, service, port)) continue;
+      if (!port.is_fixed() || catalogue::is_private_port(service, port) || !reaches_balancers(cluster, service, port))
+        continue;
       if (service.edge && port.protocol == "tcp") ports.at_edges.push_back(*port.published);
       if (port.protocol == "tcp")
         ports.tcp.push_back(*port.published);

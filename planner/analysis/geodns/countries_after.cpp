@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "planner/analysis/application/balancer_reach.hpp"
 #include "planner/analysis/edges/edges_after.hpp"
 #include "planner/analysis/geodns/decision_table.hpp"
 #include "planner/analysis/geodns/dns_zone.hpp"
@@ -16,33 +15,11 @@ std::optional<model::PlaceIndex> first_of(const Entrances& entrances, const Orde
   return entrances.regions[order.choices.front().entrance].region;
 }
 
-/// A load balancer on which nothing listens serves nobody, like one that is drained.
-failure::Failure with_silent_balancers(const model::Cluster& cluster, failure::Failure failure) {
-  const model::Topology& topology = cluster.topology;
-  const application::BalancerReach reach = application::find_balancer_reach(cluster);
-  for (const model::PoolIndex pool : topology.pools.indices()) {
-    if (topology.pools[pool].role != model::Role::loadbalancer) continue;
-    if (topology.pools[pool].scaling && !reach.answers(topology, pool, std::nullopt))
-      failure.drained_pools[pool] = true;
-    for (const model::NodeIndex node : model::nodes_of(topology.pools[pool]))
-      if (!reach.answers(topology, pool, node)) failure.drained[node] = true;
-  }
-  return failure;
-}
-
 failure::Failure no_failure(const model::Cluster& cluster) {
   return failure::read_failure(cluster.topology, {}).failure;
 }
 
 }  // namespace
-
-std::vector<Balancer> answering_balancers(const model::Cluster& cluster, const failure::Failure& failure) {
-  return find_balancers(cluster.topology, with_silent_balancers(cluster, failure));
-}
-
-std::vector<Balancer> answering_balancers(const model::Cluster& cluster) {
-  return answering_balancers(cluster, no_failure(cluster));
-}
 
 bool check_reaches_home(const model::Cluster& cluster, std::string_view provider) {
   const PortCheck check = port_check(cluster);
@@ -64,7 +41,7 @@ Entrances entrances_after(const model::Cluster& cluster, const failure::Failure&
 }
 
 Entrances entrances_after(const model::Cluster& cluster, const failure::Failure& failure, bool reaches_home) {
-  Entrances entrances = find_entrances(cluster.topology, with_silent_balancers(cluster, failure));
+  Entrances entrances = find_entrances(cluster, failure);
   if (!reaches_home) return entrances;
   for (const edges::EdgeAfter& edge : edges::edges_after(cluster, failure))
     if (!edge.served.way)
@@ -74,7 +51,7 @@ Entrances entrances_after(const model::Cluster& cluster, const failure::Failure&
 
 std::vector<CountryServed> countries_after(const model::Cluster& cluster, const failure::Failure& failure) {
   if (!cluster.dns) return {};
-  if (find_entrances(cluster.topology, no_failure(cluster)).regions.empty()) return {};
+  if (find_entrances(cluster).regions.empty()) return {};
   const DecisionTable before = make_decision_table(cluster, no_failure(cluster));
   const DecisionTable after = make_decision_table(cluster, failure);
   std::vector<CountryServed> countries;

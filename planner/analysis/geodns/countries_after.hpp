@@ -17,10 +17,6 @@ bool check_reaches_home(const model::Cluster& cluster, std::string_view provider
 /// The same for all providers that the spec names; if it names none, for the check that it describes.
 bool check_reaches_home(const model::Cluster& cluster);
 
-/// The load balancers that are up after the failure, without those on which nothing listens.
-std::vector<Balancer> answering_balancers(const model::Cluster& cluster, const failure::Failure& failure);
-std::vector<Balancer> answering_balancers(const model::Cluster& cluster);
-
 /// The regions that pass the health check after the failure.
 Entrances entrances_after(const model::Cluster& cluster, const failure::Failure& failure);
 Entrances entrances_after(const model::Cluster& cluster, const failure::Failure& failure, bool reaches_home);

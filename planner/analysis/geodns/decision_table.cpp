@@ -185,9 +185,7 @@ DecisionTable make_decision_table(const model::Cluster& cluster, const failure::
   return table_of(cluster, entrances_after(cluster, failure));
 }
 
-DecisionTable make_decision_table(const model::Cluster& cluster) {
-  return table_of(cluster, find_entrances(cluster.topology, failure::read_failure(cluster.topology, {}).failure));
-}
+DecisionTable make_decision_table(const model::Cluster& cluster) { return table_of(cluster, find_entrances(cluster)); }
 
 bool is_sure(const Order& order) {
   constexpr double hardly_farther = 1.15;  // our threshold

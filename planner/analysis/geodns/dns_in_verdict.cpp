@@ -1,7 +1,7 @@
 // Question: after a loss, does every client still get an answer from the place to which DNS sends it?
 // Model: an edge that is up and reaches no home accepts connections and fails each request. DNS keeps it, unless the
 // health check goes through it to a home. Without [dns], no such check is known. Clients also get no answer if all
-// regions that DNS may give them are down: it knows only those with a location, and keeps to [residency]. If
+// regions that DNS may give them are down: it knows only those that are in its records, and keeps to [residency]. If
 // nothing answers the health check, it drops no region at all. And without a DNS server, no client finds any.
 //
 // Example: bom is at home in sin alone. Without sin, the entry stops. With a check that has a path, it recovers.
@@ -26,6 +26,7 @@
 #include "planner/analysis/geodns/health_check.hpp"
 #include "planner/analysis/geodns/provider_limits.hpp"
 #include "planner/base/docker/address.hpp"
+#include "planner/base/text/wording.hpp"
 
 namespace planner::geodns {
 namespace {
@@ -98,7 +99,7 @@ ClientsAfterLoss::ClientsAfterLoss(const model::Cluster& cluster, const applicat
     if (std::ranges::count(paths.edges, network_.regions[at(edge.region)]) > 0)
       edges_.push_back({&edge, finder.to_serving_home(nothing, edge)});
   if (paths.needed.empty()) return;
-  for (const Balancer& each : reached_by_clients(topology_, answering_balancers(cluster)))
+  for (const Balancer& each : serving_balancers(cluster))
     if (std::ranges::count(paths.needed, each.region) > 0)
       needed_.push_back({each.region, each.place, machines_of(application, each.node, each.pool)});
 }
@@ -190,8 +191,8 @@ std::vector<model::PlaceIndex> needed_regions(const model::Cluster& cluster, con
   const auto is_needed = [&](const Balancer& each) {
     return is_home(each) && std::ranges::count(needed, each.region) > 0;
   };
-  const std::vector<Balancer> reached = reached_by_clients(cluster.topology, balancers);
-  if (std::ranges::count_if(reached, is_needed) == std::ranges::count_if(balancers, is_home)) needed.clear();
+  if (std::ranges::count_if(serving_balancers(cluster), is_needed) == std::ranges::count_if(balancers, is_home))
+    needed.clear();
   return needed;
 }
 
@@ -201,13 +202,14 @@ bool leaves_clients_out(const model::Cluster& cluster, const Entrances& listed) 
          order_in(cluster, listed, cluster.residency->users.front()).choices.empty();
 }
 
-bool has_only_private_addresses(const Entrances& listed) {
-  const auto is_private = [](const std::string& text) {
-    const std::optional<docker::Subnet> address = docker::parse_subnet(text);
-    return address && docker::is_private(*address);
-  };
+bool is_private_address(const std::string& text) {
+  const std::optional<docker::Subnet> address = docker::parse_subnet(text);
+  return address && docker::is_private(*address);
+}
+
+bool has_only(const Entrances& listed, bool (*is_of_kind)(const std::string&)) {
   return !listed.regions.empty() && std::ranges::all_of(listed.regions, [&](const Entrance& each) {
-    return !each.addresses.empty() && std::ranges::all_of(each.addresses, is_private);
+    return !each.addresses.empty() && std::ranges::all_of(each.addresses, is_of_kind);
   });
 }
 
@@ -252,7 +254,14 @@ application::Application find_application(const model::Cluster& cluster, const s
                      "add a load balancer in a location of [residency], and give its region a `location`", entry);
     return application;
   }
-  if (has_only_private_addresses(listed))
+  if (listed.regions.empty() && !listed.unlisted.empty()) {
+    mark_unreachable("DNS has no address to give: " + text::enumerate(left_out_words(cluster.topology, listed)),
+                     "give a load balancer a public IPv4 address, in a region that has a `location`", entry);
+    return application;
+  }
+  if (has_only(listed, [](const std::string& address) { return docker::is_ipv6(address); }))
+    entry.basis.conditions.push_back({"address-family-missing", "all your clients have IPv6"});
+  if (has_only(listed, is_private_address))
     entry.basis.conditions.push_back(
         {"loadbalancer-not-public", "your clients reach the private addresses that DNS gives"});
   const auto paths = std::make_shared<application::ClientPaths>(client_paths_of(cluster, listed));

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 
+#include "planner/base/catalogue/data_ports.hpp"
 #include "planner/base/docker/address.hpp"
 
 namespace planner::geodns {
@@ -16,47 +17,17 @@ void add_once(std::vector<std::string>& addresses, const std::string& address) {
   if (std::ranges::find(addresses, address) == addresses.end()) addresses.push_back(address);
 }
 
-/// A host name is no A or AAAA record, nor is an IPv4 address in the form of IPv6.
-ZoneRegion by_family(const model::Topology& topology, const Entrance& entrance) {
-  ZoneRegion region{topology.places[entrance.region].id, {}, {}};
-  for (const std::string& address : entrance.addresses) {
-    const std::optional<docker::Subnet> parsed = docker::parse_subnet(address);
-    const bool colon = address.find(':') != std::string::npos;
-    if (parsed && address.find('/') == std::string::npos && parsed->v4 != colon)
-      add_once(parsed->v4 ? region.v4 : region.v6, address);
-  }
-  return region;
-}
-
-/// The regions that may answer. With IPv4 anywhere a region needs it too: it would answer clients without IPv6 with
-/// nothing.
-struct Published {
+/// Your own servers answer with addresses, and not with host names.
+std::vector<ZoneRegion> regions_by_family(const model::Topology& topology, const Entrances& entrances) {
   std::vector<ZoneRegion> regions;
-  std::vector<std::string> left_out;
-  std::vector<std::optional<std::size_t>> of_entrance;
-};
-
-Published publish(const model::Topology& topology, const Entrances& entrances) {
-  Published published;
-  std::vector<ZoneRegion> all;
-  for (const Entrance& entrance : entrances.regions) all.push_back(by_family(topology, entrance));
-  const bool v4 = std::ranges::any_of(all, [](const ZoneRegion& region) { return !region.v4.empty(); });
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    const ZoneRegion& region = all[i];
-    published.of_entrance.emplace_back();
-    if (v4 ? !region.v4.empty() : !region.v6.empty()) {
-      published.of_entrance.back() = published.regions.size();
-      published.regions.push_back(region);
-    } else if (!region.v6.empty()) {
-      published.left_out.push_back(region.id + " has no IPv4 address");
-    } else {
-      published.left_out.push_back(
-          fmt::format("{} has no {}address", region.id, entrances.regions[i].addresses.empty() ? "" : "numeric "));
-    }
+  for (const Entrance& entrance : entrances.regions) {
+    ZoneRegion& region = regions.emplace_back(ZoneRegion{topology.places[entrance.region].id, {}, {}});
+    for (const std::string& address : entrance.addresses)
+      if (const std::optional<docker::Subnet> parsed = docker::parse_subnet(address))
+        add_once(parsed->v4 ? region.v4 : region.v6, address);
+    if (region.v4.empty() && region.v6.empty()) return {};  // Either all regions have addresses, or none.
   }
-  for (const model::PlaceIndex region : entrances.without_location)
-    published.left_out.push_back(topology.places[region].id + " has no location");
-  return published;
+  return regions;
 }
 
 std::vector<ZoneRecord> records_of(const model::Cluster& cluster, const std::vector<edges::Endpoint>& endpoints,
@@ -124,7 +95,7 @@ PortCheck port_check(const model::Cluster& cluster) {
   std::vector<int> published;
   for (const model::Service& service : cluster.services)
     for (const model::PortMapping& port : service.ports)
-      if (port.is_fixed_tcp()) published.push_back(*port.published);
+      if (catalogue::is_port_for_clients(service, port)) published.push_back(*port.published);
   int port = 443;
   if (check.port) {
     port = *check.port;
@@ -153,29 +124,28 @@ std::string missing_zone(const model::Cluster& cluster) {
   for (const std::string& server : cluster.dns->servers)
     if (server.ends_with("." + cluster.dns->zone))
       return server + " in [dns].servers is inside the zone: give its address";
-  const Entrances entrances = find_entrances(cluster.topology, failure::read_failure(cluster.topology, {}).failure);
-  if (publish(cluster.topology, entrances).regions.empty())
+  if (regions_by_family(cluster.topology, find_entrances(cluster)).empty())
     return "no load balancer has both an address and a region with a location";
   return {};
 }
 
 DnsZone make_zone(const model::Cluster& cluster, const DecisionTable& table,
                   const std::vector<edges::Endpoint>& endpoints) {
-  Published published = publish(cluster.topology, table.entrances);
-  DnsZone zone{cluster.dns->zone, std::move(published.regions), std::move(published.left_out), {}, {}, {}, {}, {}, {}};
+  DnsZone zone;
+  zone.name = cluster.dns->zone;
+  zone.regions = regions_by_family(cluster.topology, table.entrances);
+  zone.left_out = left_out_words(cluster.topology, table.entrances);
   std::map<std::vector<std::size_t>, std::size_t> known;
   const auto number_of = [&](const Order& choices) {
     std::vector<std::size_t> order;
-    for (const Choice& choice : choices.choices)
-      if (const std::optional<std::size_t> region = published.of_entrance[choice.entrance]) order.push_back(*region);
+    for (const Choice& choice : choices.choices) order.push_back(choice.entrance);
     const auto [found, added] = known.emplace(std::move(order), zone.orders.size());
     if (added) zone.orders.push_back(found->first);
     return found->second;
   };
   for (const Row& row : table.rows) zone.countries.emplace_back(row.country, number_of(row.order));
   for (const NetworkRow& row : table.networks) zone.networks.emplace_back(row.name, number_of(row.order));
-  for (const std::size_t entrance : table.elsewhere)
-    if (const std::optional<std::size_t> region = published.of_entrance[entrance]) zone.elsewhere.push_back(*region);
+  zone.elsewhere = table.elsewhere;
   zone.records = records_of(cluster, endpoints, zone.regions);
   zone.servers = servers_of(cluster, zone);
   zone.caa = cluster.dns->caa;

@@ -19,7 +19,8 @@ void add_pools(const model::Topology& topology, const failure::Failure& failure,
       const model::Node& balancer = topology.nodes[node];
       if (failure.down[node] || failure.drained[node]) continue;
       found.push_back({region, pool.place, index, node,
-                       balancer.public_address.empty() ? balancer.address : balancer.public_address});
+                       balancer.public_address.empty() ? balancer.address : balancer.public_address,
+                       balancer.second_public});
     }
   }
 }
@@ -32,20 +33,6 @@ std::optional<model::Coordinates> location_inside(const model::Topology& topolog
 }
 
 }  // namespace
-
-/// Where some load balancers have a public address, clients are outside the private network of the others. Without any,
-/// the zone may be an internal one.
-std::vector<Balancer> reached_by_clients(const model::Topology& topology, std::vector<Balancer> balancers) {
-  const bool outside = std::ranges::any_of(topology.nodes, [&](const model::Node& node) {
-    return topology.pools[node.pool].role == model::Role::loadbalancer && !node.public_address.empty();
-  });
-  std::erase_if(balancers, [&](const Balancer& balancer) {
-    if (!outside || !balancer.node || !topology.nodes[*balancer.node].public_address.empty()) return false;
-    const std::optional<docker::Subnet> address = docker::parse_subnet(balancer.address);
-    return address && docker::is_private(*address);
-  });
-  return balancers;
-}
 
 std::vector<Balancer> find_balancers(const model::Topology& topology, const failure::Failure& failure) {
   std::vector<Balancer> found;
@@ -80,31 +67,6 @@ std::optional<model::Coordinates> location_of(const model::Topology& topology, m
 int weight_of(const Entrances& entrances, const std::string& address) {
   const auto found = entrances.weights.find(address);
   return found == entrances.weights.end() ? 1 : found->second;
-}
-
-Entrances find_entrances(const model::Topology& topology, const failure::Failure& failure) {
-  Entrances entrances;
-  const std::vector<Balancer> balancers = reached_by_clients(topology, find_balancers(topology, failure));
-  for (auto first = balancers.begin(); first != balancers.end();) {
-    const model::PlaceIndex region = first->region;
-    std::vector<std::string> addresses;
-    for (; first != balancers.end() && first->region == region; ++first) {
-      for (const std::string& address :
-           {first->address, first->node ? topology.nodes[*first->node].second_public : ""}) {
-        if (address.empty()) continue;
-        addresses.push_back(address);
-        if (const int weight = first->pool ? topology.pools[*first->pool].weight : 1; weight != 1)
-          entrances.weights.emplace(address, weight);
-      }
-    }
-    if (const std::optional<model::Coordinates> location = location_of(topology, region))
-      entrances.regions.push_back({region, *location, std::move(addresses)});
-    else
-      entrances.without_location.push_back(region);
-  }
-  std::ranges::sort(entrances.regions, {},
-                    [&](const Entrance& entrance) { return std::string_view(topology.places[entrance.region].id); });
-  return entrances;
 }
 
 }  // namespace planner::geodns

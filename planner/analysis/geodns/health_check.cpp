@@ -6,13 +6,15 @@
 
 #include "planner/analysis/geodns/dns_zone.hpp"
 #include "planner/analysis/geodns/provider_limits.hpp"
+#include "planner/base/catalogue/data_ports.hpp"
+#include "planner/base/text/last_day.hpp"
 
 namespace planner::geodns {
 namespace {
 
 bool may_answer(const model::Service& service, int checked) {
   return service.placeholder || std::ranges::any_of(service.ports, [&](const model::PortMapping& port) {
-           return port.has_variable() || (port.published == checked && port.protocol == "tcp");
+           return port.has_variable() || (port.published == checked && catalogue::is_port_for_clients(service, port));
          });
 }
 
@@ -30,7 +32,8 @@ std::optional<int> port_of_homes(const model::Cluster& cluster) {
     return checked;
   for (const model::Service& service : cluster.services)
     for (const model::PortMapping& port : service.ports)
-      if (port.is_fixed_tcp() && !is_published_at_edges(cluster, *port.published)) return *port.published;
+      if (catalogue::is_port_for_clients(service, port) && !is_published_at_edges(cluster, *port.published))
+        return *port.published;
   return std::nullopt;
 }
 
@@ -52,8 +55,8 @@ std::string fix_of_health_check(const model::Cluster& cluster) {
 
 /// The owner may say that a program outside the stack answers the health check.
 bool fails_over(const model::Cluster& cluster) {
-  const auto says_so = [](const text::Allowance& each) {
-    return each.rule == "dns-check-unanswered" && !each.reason.empty();
+  const auto says_so = [&](const text::Allowance& each) {
+    return each.rule == "dns-check-unanswered" && text::is_in_force(each, cluster.today);
   };
   return !check_is_unanswered(cluster) || cluster.network.own_balancer ||
          std::ranges::any_of(cluster.allowances, says_so);

@@ -39,7 +39,7 @@ Order order_at_provider(const model::Cluster& cluster, const Entrances& entrance
 
 std::vector<ProviderAnswer> provider_answers(const model::Cluster& cluster, const failure::Failure& failure,
                                              const ClientAt& client) {
-  const Entrances all = find_entrances(cluster.topology, failure::read_failure(cluster.topology, {}).failure);
+  const Entrances all = find_entrances(cluster);
   const std::size_t assumed = entrances_after(cluster, failure).regions.size();
   std::vector<ProviderAnswer> answers;
   for (const std::string_view provider : kKnownProviders) {

@@ -32,10 +32,6 @@ bool holds_ipv4_as_ipv6(const docker::Subnet& network) {
   });
 }
 
-Entrances entrances_while_all_works(const model::Cluster& cluster) {
-  return find_entrances(cluster.topology, failure::read_failure(cluster.topology, {}).failure);
-}
-
 std::optional<ProviderLimit> needs_addresses(const std::vector<RegionAddresses>& regions, std::string_view title) {
   const std::vector<RecordType> types = record_types(regions);
   if (regions.empty() || types.empty() || types.back().name != "CNAME") return std::nullopt;
@@ -139,7 +135,7 @@ std::string_view known_provider(std::string_view name) {
 
 std::optional<ProviderLimit> provider_refuses(const model::Cluster& cluster, std::string_view provider) {
   if (provider == "octodns") return octodns_refuses(cluster);
-  const std::vector<RegionAddresses> regions = region_addresses(cluster.topology, entrances_while_all_works(cluster));
+  const std::vector<RegionAddresses> regions = region_addresses(cluster.topology, find_entrances(cluster));
   if (provider == "route53") {
     const std::optional<ProviderLimit> limit = knows_only_distance(cluster, "Route 53");
     return limit ? limit : route53_refuses(cluster, regions);
@@ -156,7 +152,7 @@ std::string why_no_file(const model::Cluster& cluster, std::string_view provider
     if (std::string why = missing_zone(cluster); !why.empty()) return why;
   } else if (!cluster.dns || cluster.dns->zone.empty()) {
     return "the spec names no zone under [dns]";
-  } else if (region_addresses(cluster.topology, entrances_while_all_works(cluster)).empty()) {
+  } else if (region_addresses(cluster.topology, find_entrances(cluster)).empty()) {
     return "no load balancer of a region with a location has an address";
   }
   const std::optional<ProviderLimit> limit = provider_refuses(cluster, provider);

@@ -207,7 +207,7 @@ struct LossEvaluator {
   const model::Cluster& cluster;
   const DecisionTable& table;
   const std::vector<Clients> clients = clients_of(cluster, table);
-  const std::vector<Balancer> balancers = answering_balancers(cluster);
+  const std::vector<Balancer> balancers = serving_balancers(cluster);
   const Entrances healthy = entrances_after(cluster, failure::read_failure(cluster.topology, {}).failure);
   const std::vector<std::span<const Balancer>> regions = split_by_region(balancers);
   const bool drops_dark_edges = check_reaches_home(cluster);
@@ -289,7 +289,7 @@ Load load_after(const model::Cluster& cluster, const failure::Failure& failure,
   for (const model::NodeIndex node : topology.nodes.indices())
     if (!before && (failure.down[node] || failure.drained[node])) lost.push_back(node);
   return load_of(share_out(topology, clients, serving),
-                 carried_now(topology, answering_balancers(cluster, before ? nothing : failure)), hosts,
+                 carried_now(topology, serving_balancers(cluster, before ? nothing : failure)), hosts,
                  hosts.without(lost));
 }
 
@@ -297,7 +297,7 @@ UnstatedLoad find_unstated_load(const model::Cluster& cluster, const LoadJudged&
   UnstatedLoad unstated;
   if (!cluster.dns || !cluster.dns->requests) return unstated;
   const model::Topology& topology = cluster.topology;
-  const std::vector<Balancer> balancers = answering_balancers(cluster);
+  const std::vector<Balancer> balancers = serving_balancers(cluster);
   for (const std::span<const Balancer> region : split_by_region(balancers)) {
     const model::PlaceIndex index = region.front().region;
     const bool used = std::ranges::find(judged.regions, index, &MostUsers::region) != judged.regions.end();

@@ -91,6 +91,14 @@ std::vector<model::PlaceIndex> regions_where(const DecisionTable& table, Wanted 
   return regions;
 }
 
+std::vector<model::PlaceIndex> regions_without_ipv4(const DecisionTable& table) {
+  std::vector<model::PlaceIndex> regions =
+      regions_where(table, [](const auto& addresses) { return std::ranges::all_of(addresses, docker::is_ipv6); });
+  for (const auto& [region, why] : table.entrances.unlisted)
+    if (why == Unlisted::only_ipv6) regions.push_back(region);
+  return regions;
+}
+
 bool is_name(const std::string& text) { return !docker::parse_subnet(text); }
 
 std::vector<SecondChoice> second_choices(const DecisionTable& table) {
@@ -164,7 +172,7 @@ std::vector<BorderCrossing> border_crossings(const model::Cluster& cluster, cons
   for (const Row& row : table.rows)
     if (!row.order.choices.empty() && is_inside(region_of(row.order.choices.front())) && may_be_bound(row))
       inside.push_back(&row);
-  const std::vector<Balancer> balancers = find_balancers(topology, failure::read_failure(topology, {}).failure);
+  const std::vector<Balancer> balancers = serving_balancers(cluster);
   std::vector<BorderCrossing> crossings;
   for (const model::DomainIndex lost : regions_first(topology)) {
     IndexedVector<model::PlaceIndex, bool> up(topology.places.size(), false);
@@ -188,10 +196,10 @@ std::vector<BorderCrossing> border_crossings(const model::Cluster& cluster, cons
 Weaknesses find_weaknesses(const model::Cluster& cluster, const DecisionTable& table) {
   const model::Topology& topology = cluster.topology;
   const std::vector<Balancer> balancers = find_balancers(topology, failure::read_failure(topology, {}).failure);
-  return {takes_all(topology, balancers),
+  return {takes_all(topology, table.entrances.regions.empty() ? balancers : serving_balancers(cluster)),
           without_public(balancers),
           shared_addresses(balancers),
-          regions_where(table, [](const auto& addresses) { return std::ranges::all_of(addresses, docker::is_ipv6); }),
+          regions_without_ipv4(table),
           regions_where(table, [](const auto& addresses) { return std::ranges::any_of(addresses, is_name); }),
           second_choices(table),
           only_answers(cluster, table),

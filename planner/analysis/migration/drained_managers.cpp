@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "planner/analysis/application/idle_managers.hpp"
 #include "planner/base/text/wording.hpp"
 
 namespace planner::migration {
@@ -34,8 +35,8 @@ std::string why_managers_drain(const TaskHosts& before, const TaskHosts& after) 
   return fmt::format(
       "If a spec has a worker, its managers are drained by default, and its services run only on workers. That takes "
       "all tasks off {}. To keep them there, remove availability = \"drain\" if they have it, and add this line to "
-      "[stack]: on = [\"manager\", \"worker\"]",
-      text::enumerate(names));
+      "[stack]: {}",
+      text::enumerate(names), application::kLineForActiveManagers);
 }
 
 }  // namespace planner::migration

@@ -116,6 +116,8 @@ struct Product {
   /// Messages use this name.
   std::string_view name = {};
   Role role = Role::application;
+  /// Clients ask for the data at these ports, and do not normally do so from the Internet.
+  Names data_ports = {};
   /// Each is a NAME, which fits any owner, or OWNER/NAME. A NAME that ends with * fits any ending.
   Names images = {};
   /// The images of these owners are public, so they have no settings of the user's built in.
@@ -170,6 +172,8 @@ struct Publisher {
   Names owners = {};
   /// Its images keep their data in other folders than those of the products' makers.
   bool own_folders = false;
+  /// Its images are clients of the products after which they are named.
+  bool only_clients = false;
   /// Docker Hub no longer has these images, apart from those tags. Each is OWNER/NAME, or OWNER/* for all.
   Names withdrawn = {}, kept_tags = {};
   /// This clause says who withdrew them and when, and that one says what to use.

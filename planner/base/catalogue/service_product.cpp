@@ -142,8 +142,14 @@ const Product* product_only_in_label(const model::Service& service) {
   return product == product_of_image(image_owner(service), image_word(service)) ? nullptr : product;
 }
 
+bool has_image_of_client(const model::Service& service) {
+  const Publisher* publisher = find_publisher(image_owner(service));
+  return publisher != nullptr && publisher->only_clients;
+}
+
 const Product* recognise_product(const model::Service& service) {
   if (const Product* product = product_in_label(service)) return product;
+  if (has_image_of_client(service)) return nullptr;
   const std::string name = image_word(service);
   if (const Product* product = product_of_image(image_owner(service), name)) return product;
   if (const Product* product = product_in_command(service)) return product;
@@ -201,7 +207,7 @@ std::string_view database_in_image(const model::Service& service) {
 
 std::string program_name(const model::Service& service) {
   const Product* product = product_only_in_label(service);
-  if (product == nullptr) return image_word(service);
+  if (product == nullptr) return has_image_of_client(service) ? image_owner(service) : image_word(service);
   const std::string_view label = service.label(model::kProductLabel), usual = product->images.front();
   return has_name(product->images, label) ? std::string(label) : std::string(usual.substr(usual.rfind('/') + 1));
 }

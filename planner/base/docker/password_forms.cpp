@@ -150,6 +150,21 @@ void add_known_tokens(std::string_view text, std::vector<Password>& found) {
     }
 }
 
+/// A Caddyfile names a token only by its position: "dns cloudflare TOKEN", or the same with acme_dns.
+void add_tokens_of_dns_providers(std::string_view text, std::vector<Password>& found) {
+  constexpr std::string_view kDirective = "dns ";
+  for (std::size_t at = text.find(kDirective); at != std::string_view::npos; at = text.find(kDirective, at + 1)) {
+    if (at > 0 && std::string_view(" \t\n_").find(text[at - 1]) == std::string_view::npos) continue;
+    const std::size_t provider = at + kDirective.size();
+    const std::size_t blank = text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789", provider);
+    if (blank == provider || blank == std::string_view::npos || text[blank] != ' ') continue;
+    const std::size_t begin = std::min(text.find_first_not_of(" \"", blank), text.size());
+    const std::size_t size = std::min(text.find_first_of(" \t\r\n\"{}.", begin), text.size()) - begin;
+    constexpr std::size_t kShortestToken = 16;
+    if (size >= kShortestToken) add_password(text, {begin, size, "the token of a DNS provider"}, Evidence::fair, found);
+  }
+}
+
 }  // namespace
 
 std::vector<Password> passwords_of_urls(std::string_view text, std::string_view ends) {
@@ -170,6 +185,7 @@ void add_passwords_by_form(std::string_view text, std::vector<Password>& found) 
   add_hashes(text, found);
   add_private_keys(text, found);
   add_known_tokens(text, found);
+  add_tokens_of_dns_providers(text, found);
 }
 
 std::vector<std::size_t> dollars_of_hashes(std::string_view text) {

@@ -76,7 +76,7 @@ inline constexpr std::string_view kSharedStorage = "shared_storage";
 
 struct Goals {
   std::vector<SurvivalGoal> survive;
-  bool levels_stated = false;  // `survive` is written
+  bool levels_stated = false;             // `survive` is written
   std::vector<SurvivalGoal> application;  // every part works or recovers after such a loss; one level each
   std::vector<CapacityGoal> capacity;
   std::optional<MaxManagers> max_managers;
@@ -98,8 +98,8 @@ struct Network {
   std::optional<int> wireguard_port;               // UDP; nullopt: no tunnels are planned
   std::vector<std::string> ssh_from;               // CIDR; empty: every address
   std::optional<StatedTime> dispatcher_heartbeat;  // nullopt: Swarm's default
-  double heartbeat_rtts = 10;  // how many of the worst round trips must fit into a heartbeat; our threshold
-  std::string ssh_user = {};   // as whom the scripts log in; empty: as ssh is configured
+  double heartbeat_rtts = 10;              // how many of the worst round trips must fit into a heartbeat; our threshold
+  std::string ssh_user = {};               // as whom the scripts log in; empty: as ssh is configured
   std::vector<std::string> ssh_keys = {};  // public; with them there is a user
   std::map<int, text::SourceRange> proxy_protocol = {};  // published ports on which HAProxy sends the client's address
   bool own_balancer = false;  // the owner's proxy runs on the load balancers, outside the Swarm
@@ -165,33 +165,33 @@ struct RunningBeside {
 
 /// These fields hold whichever services run. derived_cluster.hpp copies them together.
 struct Infrastructure {
-  std::vector<EngineGroup> engines;  // of the members of the Swarm, by version
-  bool autolock = false;             // managers ask for the unlock key after a restart
-  std::string swarm_id;              // of the only Swarm that the scripts may change; empty: any
+  std::vector<EngineGroup> engines;     // of the members of the Swarm, by version
+  bool autolock = false;                // managers ask for the unlock key after a restart
+  std::string swarm_id;                 // of the only Swarm that the scripts may change; empty: any
   std::set<std::string> listed_labels;  // The spec itself has these keys under [cluster.labels]: "disk=ssd".
   Topology topology;
   Network network;
-  std::vector<Link> links;                 // in the order of the spec; empty: every place reaches every other
-  std::vector<MeasuredRtt> measured_rtts;  // [latency], in the order of the spec
-  std::optional<double> node_p;            // unavailability of each node alone; nullopt: not stated
-  double node_failures_per_year = 0;       // 0: the spec gives no mtbf
+  std::vector<Link> links;                      // in the order of the spec; empty: every place reaches every other
+  std::vector<MeasuredRtt> measured_rtts;       // [latency], in the order of the spec
+  std::optional<double> node_p;                 // unavailability of each node alone; nullopt: not stated
+  double node_failures_per_year = 0;            // 0: the spec gives no mtbf
   std::optional<double> shared_storage_p = {};  // nullopt: not stated
   std::optional<RunningBeside> running_beside = {};
-  std::vector<StatedRate> rates = {};           // for messages; the analysis reads those of nodes, domains and links
+  std::vector<StatedRate> rates = {};  // for messages; the analysis reads those of nodes, domains and links
 };
 
 struct Cluster : Infrastructure {
   std::string name;
   Control control = Control::centralized;
-  text::SourceRange where;           // [cluster], else line 1
+  text::SourceRange where;  // [cluster], else line 1
   Goals goals;
-  std::vector<Service> services;           // as declared; placeholders if the spec has none
-  std::vector<ComposeFile> compose;        // the services come from these files, in this order
-  std::vector<StackSource> stacks;         // empty for a running Swarm alone
-  std::string only_stack;                  // the verdict is limited to this stack; empty: to none
-  std::vector<std::string> bases;          // the specs that it extends, the nearest first, as messages show them
-  ComposeObjects objects;                  // defined in them
-  ComposeSource compose_source;            // their content
+  std::vector<Service> services;     // as declared; placeholders if the spec has none
+  std::vector<ComposeFile> compose;  // the services come from these files, in this order
+  std::vector<StackSource> stacks;   // empty for a running Swarm alone
+  std::string only_stack;            // the verdict is limited to this stack; empty: to none
+  std::vector<std::string> bases;    // the specs that it extends, the nearest first, as messages show them
+  ComposeObjects objects;            // defined in them
+  ComposeSource compose_source;      // their content
   DotEnv dot_env;
   std::vector<ComposeChange> changes;  // differences between the files and the services, by file and line
   std::optional<Storage> storage;      // where files are stored; nullopt: not stated
@@ -200,6 +200,7 @@ struct Cluster : Infrastructure {
   std::optional<Residency> residency;  // nullopt: data may be anywhere
   WrittenSections written;
   std::vector<text::Allowance> allowances;  // comments that silence a rule, as written
+  std::string today = {};                   // as in InputFiles; empty: no comment is over
   std::optional<Live> live = {};            // nullopt: the layout is planned
   std::vector<DataQuorum> quorums = {};     // the declared ones; once the services are known, the assumed ones too
   bool services_unread = false;             // the compose files have errors, so there are no services
@@ -212,7 +213,7 @@ struct Cluster : Infrastructure {
   std::vector<AskedLabels> asked_labels = {};
   std::vector<std::string> assumed = {};   // sentences on what stack files cannot show
   std::vector<Condition> conditions = {};  // those of it that may well be otherwise
-  std::vector<Hazard> hazards = {};  // only for the commands that judge the application
+  std::vector<Hazard> hazards = {};        // only for the commands that judge the application
 
   bool has_layout() const { return !nodes_made_up; }
 

@@ -71,6 +71,8 @@ struct DataQuorum {
   bool suspected = false;
   /// The only reason for `suspected` is that the tasks keep data on their nodes.
   bool by_data = false;
+  /// The settings of a `suspected` service name its peers or speak of replication.
+  bool by_settings = false;
   /// The members do not form a cluster, and each has data that the others lack, as with three replicas of the plain
   /// postgres image. If the quorum is also `suspected`, it has only one service.
   bool separate = false;

@@ -27,6 +27,7 @@ Cluster with_one_stack(const Cluster& cluster, const StackSource& stack) {
   derived.database = cluster.database;
   derived.shared = cluster.shared;
   derived.allowances = cluster.allowances;
+  derived.today = cluster.today;
   derived.compose_source = cluster.compose_source;
   derived.stacks.push_back({.name = stack.name,
                             .of_cluster = stack.of_cluster,

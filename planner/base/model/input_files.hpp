@@ -98,6 +98,7 @@ struct InputFiles {
   bool part_of_stack = false;   // another file may define the volumes, networks, secrets and configs of `stacks`
   std::vector<GivenEnvFile> env_files = {};  // `variables` has their values, and those of --interpolate
   bool lacks_values = false;                 // a line of those files uses a variable without a value
+  std::string today = {};                    // "2026-12-31", for allow comments with a last day; empty: none is over
 };
 
 }  // namespace planner::model

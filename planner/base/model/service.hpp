@@ -31,6 +31,7 @@ struct PortMapping {
   Text mode = Text::with_default("ingress");  // ingress, host
   int count = 1;  // of published ports: more than one for a range, which starts at `published`
   text::SourceRange where{};
+  bool may_be_public = false;  // The user has written the address 0.0.0.0, which the stack itself does not have.
 
   bool is_host() const { return mode == "host"; }
   int last_published() const { return *published + count - 1; }
@@ -137,6 +138,7 @@ struct Service {
   std::optional<Healthcheck> healthcheck{};
   Text stop_grace_period{};
   std::vector<PortMapping> ports{};
+  std::vector<Text> local_ports{};     // Without a Swarm, only some addresses of its host have these: "8080:80".
   std::vector<Attachment> networks{};  // empty: the stack's default network
   std::vector<Mount> volumes{};
   std::vector<FileGrant> secrets{}, configs{};

@@ -134,4 +134,12 @@ bool lies_in(const Topology& topology, PlaceIndex place, const std::vector<Place
   return false;
 }
 
+bool has_load_balancer(const Topology& topology) {
+  const auto has_machines = [](const Pool& pool) {
+    return pool.role == Role::loadbalancer && (pool.count > 0 || pool.scaling);
+  };
+  return std::ranges::any_of(topology.pools, has_machines) ||
+         std::ranges::any_of(topology.places, [](const Place& place) { return !place.endpoint.empty(); });
+}
+
 }  // namespace planner::model

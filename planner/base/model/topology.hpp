@@ -66,7 +66,8 @@ struct Pool {
   PlaceIndex place{};  // zone or rack
   Role role = Role::worker;
   Availability availability = Availability::active;
-  bool in_swarm = true;  // false on edges and in decentralized plans
+  bool is_drained_by_default = false;  // The spec does not ask for it: these are managers, and there are workers.
+  bool in_swarm = true;                // false on edges and in decentralized plans
   int count = 0;
   std::optional<Scaling> scaling;      // autoscaled: no host names and no Node; never managers
   std::string match;                   // a CIDR of node addresses or engine.labels.K=V; only for autoscaled pools
@@ -194,5 +195,8 @@ struct MeasuredRtt {
   PlaceIndex to{};
   double ms = 0;
 };
+
+/// Returns true if the layout has a load balancer, as a node or as an endpoint.
+bool has_load_balancer(const Topology& topology);
 
 }  // namespace planner::model

@@ -46,10 +46,13 @@ struct HarmfulSetting {
   enum class When {
     changed,    // The deploy changes the setting.
     restarted,  // It replaces the tasks.
-    spread,     // It lets the service run on several nodes, which only the running Swarm shows.
+    created,    // It creates the service.
+    spread,     // It lets a task move to another node, which only the running Swarm shows.
+    split,      // It lets the tasks run on several nodes, even if each stays where it is.
     unmounted,  // The running service has a mount for its data, or has no data that must last.
     joined,     // It joins an unencrypted network between public addresses, which the deploy finds by itself.
     published,  // The running service does not publish the container's port with the number in `path`.
+    exposed,    // The same, and the Internet reaches a node of the running Swarm.
   };
   std::string stack;    // its name in Docker; empty: the one whose file the finding is about
   std::string service;  // its key in the stack; empty: any
@@ -60,15 +63,15 @@ struct HarmfulSetting {
 struct Finding {
   std::string rule{};  // "quorum-lost-with-domain"
   Severity severity = Severity::error;
-  Statement message{};    // the thing, the numbers, the consequence
-  std::string file{};     // as the user named it
+  Statement message{};  // the thing, the numbers, the consequence
+  std::string file{};   // as the user named it
   SourceRange where{};
   std::string place{};  // id of the place, node, domain or service; may be empty
   Statement help{};     // the cure; may be empty for a syntax error
   std::span<const std::string_view>
       same_as{};  // rules whose warning or error says the same, at `place` if there is one
   Bearing bearing{};
-  bool has_lines = false;  // each line of `help` after the first is text to paste
+  bool has_lines = false;    // each line of `help` after the first is text to paste
   bool names_cause = false;  // The message is final: nobody needs to look for a pasted character that explains it.
   /// These services are affected, if `place` does not say that. The first one is the subject.
   std::vector<std::string> services{};

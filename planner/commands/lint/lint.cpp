@@ -120,8 +120,8 @@ struct Reader {
   std::string spec{};                          // the name of the last valid one
   std::optional<model::Cluster> planned{};     // its layout
   SharedFiles shared{};
-  std::optional<live::Dump> dump{};            // the last one
-  outage::SwarmNow swarm_now{};                // what is down in it
+  std::optional<live::Dump> dump{};  // the last one
+  outage::SwarmNow swarm_now{};      // what is down in it
   int specs = 0, dumps = 0;
 
   /// Returns the names of the stack files among them.
@@ -298,7 +298,7 @@ struct Reader {
     const std::vector<model::NodeIndex> nodes = drift::match_nodes(layout.topology, *dump).absent;
     const rules::AbsentNodes absent{spec, layout.topology, nodes};
     rules::Checked checked{rules::run_rules({.absent = &absent}), {}};
-    checked.allowed = rules::silence(checked.findings, spec, layout.allowances, ask.today);
+    checked.allowed = rules::silence(checked.findings, spec, layout.allowances, inputs.today);
     append(linted, std::move(checked));
     linted.looked_at.emplace_back(
         "Only the host names of the spec and the Swarm were compared: swarmplan drift SPEC SNAPSHOT lists all "
@@ -324,7 +324,6 @@ Linted lint(const text::Sources& sources, const LintInput& input, const model::I
   using pipeline::FileRules;
   const pipeline::Ask ask{.depth = pipeline::Depth::fixes,
                           .file_rules = input.practice ? FileRules::with_practice : FileRules::usual,
-                          .today = input.today,
                           .with_stack_files = has_stack_files(sources, input)};
   Reader reader{.inputs = inputs, .ask = ask, .layouts = StackJudge(sources, input, inputs, ask)};
   const JoinedDump joined = join_dumps(sources, input.order);

@@ -57,7 +57,6 @@ struct LintInput {
   /// no Swarm uses are judged as such: what Swarm would refuse is no mistake in them.
   std::vector<std::string> found{};
   bool practice = false;         // give advice on stack files too
-  std::string today{};           // "2026-12-31", for comments with a last day; empty: none is over
   std::string working_folder{};  // where relative names begin, with a slash at its end; may be empty
   /// What Docker refuses in the way that files are saved. Reported for those that are judged as they are deployed.
   std::vector<text::Finding> as_saved{};

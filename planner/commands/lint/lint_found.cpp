@@ -494,7 +494,7 @@ std::vector<std::string> FoundFiles::judge_services(std::vector<stackfile::Stack
   stacks.insert(stacks.end(), reader.of_specs.begin(), reader.of_specs.end());
   const std::size_t judged = stacks.size();
   judge_folders(reader, judge, stacks);
-  add_to(linted.findings, counted(clashes(stacks, judged, input.today), linted));
+  add_to(linted.findings, counted(clashes(stacks, judged, inputs.today), linted));
   for (const FoundFile& word : words) reader.words[word.file] = word;
   for (const std::string& name : files) {
     linted.found.push_back(std::move(reader.words[name]));

@@ -181,7 +181,7 @@ std::vector<std::string_view> names_of_groups() {
 std::string wrong_rule(std::string_view name) {
   std::vector<std::string_view> names = names_of_groups();
   for (const rules::Rule* rule : rules::all_rules()) names.push_back(rule->name);
-  if (std::ranges::find(names, name) != names.end()) return {};
+  if (std::ranges::find(names, name) != names.end() || rules::find_rule(name) != nullptr) return {};
   if (rules::find_form_error(name) != nullptr)
     return fmt::format("{} is an error of form: swarmplan cannot read such a file, so it is always reported", name);
   const std::string_view near = text::nearest(name, names);

@@ -110,7 +110,7 @@ rules::Checked StackJudge::check_one(const LooseFile& file, const std::vector<co
   rules::FileAndLayout in{file.stack, nullptr, layout == nullptr ? none_ : *layout, file.beside, false, traefiks};
   const bool has_more =
       layout != nullptr || (layout_of(file.stack.file) == nullptr && capacity::may_fit_nowhere(file.stack.services));
-  if (!has_more || file.names.empty()) return pipeline::check_written_file(in, ask_);
+  if (!has_more || file.names.empty()) return pipeline::check_written_file(in, ask_, inputs_.today);
 
   StackFiles deployed{"", file.names};
   const auto is_base = [&](const stackfile::StackFile& other) {
@@ -121,10 +121,10 @@ rules::Checked StackJudge::check_one(const LooseFile& file, const std::vector<co
   pipeline::Ask on_swarm = ask_;
   on_swarm.file_rules = pipeline::FileRules::none;
   pipeline::Assessed assessed = assess({deployed}, inputs, on_swarm);
-  if (!assessed.report || !assessed.compose.empty()) return pipeline::check_written_file(in, ask_);
+  if (!assessed.report || !assessed.compose.empty()) return pipeline::check_written_file(in, ask_, inputs_.today);
 
   in.swarm_judged = pipeline::is_swarm_judged(assessed.report->facts);
-  rules::Checked checked = pipeline::check_written_file(in, ask_);
+  rules::Checked checked = pipeline::check_written_file(in, ask_, inputs_.today);
   for (text::Finding& finding : assessed.report->findings)
     if (std::ranges::count(file.names, finding.file) > 0) checked.findings.push_back(std::move(finding));
   std::ranges::move(assessed.allowed, std::back_inserter(checked.allowed));

@@ -11,7 +11,7 @@ namespace planner::lint {
 struct MendOptions {
   bool unsafe = false;  // make changes too that are a guess, or depend on other files and programs
   bool merged = false;  // other files are deployed with this one
-  std::string today{};  // as in LintInput
+  std::string today{};  // as in model::InputFiles
 };
 
 struct Mended {

@@ -27,7 +27,7 @@ std::vector<text::Finding> unused_comments(const rules::Facts& facts, std::span<
   };
   std::vector<text::Allowance> own = facts.cluster.allowances;
   std::erase_if(own, [](const text::Allowance& each) { return each.where.file < 0; });  // Others may need those.
-  return rules::run_rules({.unused = rules::unused_allowances(facts.file, own, allowed, facts.today, ran)});
+  return rules::run_rules({.unused = rules::unused_allowances(facts.file, own, allowed, facts.cluster.today, ran)});
 }
 
 bool is_about_networks(const rules::Rule& rule) {

@@ -15,10 +15,10 @@ namespace {
 
 /// Returns the findings of a layout without the stack files, and sets `checked`.
 std::vector<text::Finding> check_layout(std::string_view text, std::string_view file, model::InputFiles inputs,
-                                        const Ask& ask, std::optional<CheckedLayout>& checked) {
+                                        std::optional<CheckedLayout>& checked) {
   inputs.stacks.clear();
   inputs.only_stack.clear();
-  const Ask alone{.depth = Depth::fixes, .today = ask.today, .with_stack_files = true};
+  const Ask alone{.depth = Depth::fixes, .with_stack_files = true};
   Assessed layout = assess_with_findings(open_layout(text, file, inputs), file, inputs, alone);
   if (!layout.report) return std::move(layout.errors);
   checked = checked_layout(layout);
@@ -52,7 +52,7 @@ Assessed assess_input(Opened opened, std::string_view text, std::string_view fil
   if (!opened.cluster || inputs.stacks.empty()) return assess_with_findings(std::move(opened), file, inputs, ask);
   std::optional<CheckedLayout> layout;
   std::vector<text::Finding> findings;
-  if (opened.cluster->has_layout()) findings = check_layout(text, file, inputs, ask, layout);
+  if (opened.cluster->has_layout()) findings = check_layout(text, file, inputs, layout);
   rules::keep_in_place(opened.swarm_now, findings);  // The stack files may show data that a dump does not.
   Assessed assessed = assess_with_findings(std::move(opened), file, inputs, ask, layout ? &*layout : nullptr);
   std::ranges::move(assessed.report->findings, std::back_inserter(findings));

@@ -41,6 +41,7 @@ namespace {
 /// Returns the errors in the compose files.
 std::vector<text::Finding> load_services(model::Cluster& cluster, std::string_view file,
                                          const model::InputFiles& inputs) {
+  cluster.today = inputs.today;
   cluster.shared.insert(cluster.shared.end(), inputs.places.shared.begin(), inputs.places.shared.end());
   std::vector<text::Finding> errors;
   const bool has_files = !cluster.compose.empty() || cluster.lists_stacks();
@@ -260,7 +261,6 @@ void judge_network(rules::Facts& facts) {
 void judge_fitting(rules::Facts& facts) {
   facts.mesh = edges::mesh_traffic(facts.cluster, facts.stack);
   edges::follow_mesh(facts.endpoints, facts.mesh);
-  facts.crossings = residency::judge_residency(facts.cluster, facts.stack);
   if (facts.quorum) facts.capacity = capacity::judge_capacity(facts.cluster, facts.stack);
   // Without labels, every node counts as having each. That proves no shortage.
   if (facts.cluster.topology.labels_unknown && facts.capacity && facts.capacity->now.fits == capacity::Fits::no)
@@ -365,7 +365,6 @@ Assessed assess(Opened opened, std::string_view file, const model::InputFiles& i
   facts.file = file;
   facts.spec_from_plan = inputs.spec_from_plan;
   facts.typed = inputs.typed;
-  facts.today = ask.today;
   facts.with_stack_files = ask.with_stack_files;
   facts.cluster = std::move(*opened.cluster);
   facts.dump = std::move(opened.dump);
@@ -379,6 +378,7 @@ Assessed assess(Opened opened, std::string_view file, const model::InputFiles& i
   if (runs_rules) judge_network(facts);
   if (makes_stack) facts.stack = stackfile::make_stack(facts.cluster);
   if (makes_stack) note_empty_restarts(facts);
+  if (makes_stack) facts.crossings = residency::judge_residency(facts.cluster, facts.stack);
   const bool checks_files = runs_rules || (makes_stack && ask.file_rules != FileRules::none);
   std::vector<SingleStack> singles = checks_files ? single_stacks(facts.cluster, inputs) : std::vector<SingleStack>();
   const bool judges = ask.depth >= Depth::verdict ||

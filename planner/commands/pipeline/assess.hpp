@@ -46,7 +46,6 @@ struct Ask {
   std::optional<int> within = {};             // largest cut sets to list; nullopt: any size
   advice::Scope scope = advice::Scope::some;  // of the search for fixes
   FileRules file_rules = FileRules::usual;    // none: the caller runs them itself
-  std::string today = {};                     // "2026-12-31", for comments with a last day; empty: none is over
   bool with_stack_files = false;              // for rules::Facts
   const model::Cluster* layout = nullptr;     // for InputFiles::stacks: layout_for_files of the layout by itself
 };

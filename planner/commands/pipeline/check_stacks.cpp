@@ -13,6 +13,7 @@
 #include "planner/commands/pipeline/merge_stacks.hpp"
 #include "planner/commands/pipeline/partial_file.hpp"
 #include "planner/commands/pipeline/side_by_side.hpp"
+#include "planner/rules/services/local_data.hpp"
 
 namespace planner::pipeline {
 namespace {
@@ -53,20 +54,20 @@ void keep_one_part(std::vector<text::Finding>& findings, const std::map<std::str
 }
 
 /// `in.judged` is set if there are nodes, and `findings` has those that are known already.
-rules::Checked run_on_written_file(const rules::FileAndLayout& in, const Ask& ask,
+rules::Checked run_on_written_file(const rules::FileAndLayout& in, const Ask& ask, std::string_view today,
                                    std::vector<text::Finding> findings) {
-  const rules::Inputs inputs{.files = {&in, 1}, .today = ask.today};
+  const rules::Inputs inputs{.files = {&in, 1}, .today = today};
   const PartialFile partial(in.stack);
   const auto without_guesses = [&](std::vector<text::Finding> found) {
     std::erase_if(found, [&](const text::Finding& each) { return partial.may_be_supplied(each); });
     return found;
   };
   move_all(without_guesses(rules::run_rules(inputs)), findings);
-  rules::Checked checked = rules::apply_allowances(std::move(findings), in.stack, ask.today);
+  rules::Checked checked = rules::apply_allowances(std::move(findings), in.stack, today);
   if (ask.file_rules != FileRules::with_practice) return checked;
   // Advice follows the other findings at the same position.
   rules::Checked advice = rules::apply_allowances(without_guesses(rules::run_rules(inputs, rules::is_practice)),
-                                                  in.stack, ask.today, rules::is_practice);
+                                                  in.stack, today, rules::is_practice);
   move_all(std::move(advice.findings), checked.findings);
   move_all(std::move(advice.allowed), checked.allowed);
   return checked;
@@ -79,7 +80,9 @@ void add_findings_in_followed_files(const rules::Facts& facts, const ConvertedFi
   const PartialFile partial(in.stack);
   std::vector<text::Finding> findings;
   for (text::Finding& finding :
-       check_written_file({converted.file, nullptr, in.layout, {&converted.file, 1}, in.swarm_judged}, ask).findings) {
+       check_written_file({converted.file, nullptr, in.layout, {&converted.file, 1}, in.swarm_judged}, ask,
+                          facts.cluster.today)
+           .findings) {
     if (finding.where.file <= 0) continue;
     const bool is_followed = files[at(finding.where.file - 1)].named_by != model::ComposeFile::NamedBy::user;
     if (!is_followed && !partial.may_be_supplied(finding)) continue;
@@ -94,7 +97,7 @@ void add_findings_in_followed_files(const rules::Facts& facts, const ConvertedFi
 rules::Checked check_written_stack(const rules::Facts& facts, const SingleStack& stack, const rules::FileAndLayout& in,
                                    const Ask& ask) {
   if (ask.depth < Depth::findings) return {};
-  rules::Checked checked = check_written_file(in, ask);
+  rules::Checked checked = check_written_file(in, ask, facts.cluster.today);
   move_all(stack.findings, checked.findings);
   name_origins(checked.findings, model::files_of(facts.cluster, *stack.source));
   if (stack.converted) add_findings_in_followed_files(facts, *stack.converted, in, ask, checked);
@@ -167,7 +170,7 @@ void apply_comments_at_tables(const rules::Facts& facts, std::vector<text::Findi
     if (table == tables.end()) return false;
     std::vector<text::Finding> moved{finding};
     moved.front().where = table->second;
-    move_all(rules::silence(moved, facts.file, facts.cluster.allowances, facts.today), allowed);
+    move_all(rules::silence(moved, facts.file, facts.cluster.allowances, facts.cluster.today), allowed);
     return moved.empty();
   });
 }
@@ -260,16 +263,16 @@ model::Cluster layout_for_files(const rules::Facts& facts) {
   return nodes_shown(facts) == NodesShown::all ? facts.cluster : nodes_for_files(facts);
 }
 
-rules::Checked check_written_file(rules::FileAndLayout in, const Ask& ask) {
+rules::Checked check_written_file(rules::FileAndLayout in, const Ask& ask, std::string_view today) {
   const model::Cluster& layout = in.layout;
   if (layout.control != model::Control::centralized || layout.topology.nodes.empty())
-    return run_on_written_file(in, ask, {});
+    return run_on_written_file(in, ask, today, {});
   capacity::StackOnLayout on_nodes{capacity::rooms_of(layout.topology, in.stack.services), {}, {}};
   on_nodes.stack.mtu = stackfile::underlay_mtu(layout);
   // The tasks of a stack that could not be joined with the others must at least fit by themselves.
   if (!in.swarm_judged && !layout.topology.labels_unknown) on_nodes = capacity::judge_stack(layout, in.stack);
   in.judged = &on_nodes;
-  if (!layout.topology.labels_unknown) return run_on_written_file(in, ask, {});
+  if (!layout.topology.labels_unknown) return run_on_written_file(in, ask, today, {});
 
   // A table shows the engines, and that no node has a name or a role. Milder findings do not rest on that.
   std::vector<text::Finding> findings = rules::run_rules({.files = {&in, 1}}, needs_only_names_of_nodes);
@@ -278,7 +281,7 @@ rules::Checked check_written_file(rules::FileAndLayout in, const Ask& ask) {
   model::Cluster engines = model::without_nodes(layout);
   engines.topology.labels_unknown = true;
   return run_on_written_file(
-      {in.stack, nullptr, engines, in.files, in.swarm_judged, in.traefiks, in.one_swarm, in.stack_name}, ask,
+      {in.stack, nullptr, engines, in.files, in.swarm_judged, in.traefiks, in.one_swarm, in.stack_name}, ask, today,
       std::move(findings));
 }
 
@@ -288,6 +291,8 @@ StackFindings check_stacks(rules::Facts& facts, std::vector<SingleStack> stacks,
   if (stacks.empty()) stacks = borrow_whole_tree(facts, inputs.size, of_tree);
   SideBySide side_by_side = side_by_side_of(facts, stacks);
   std::optional<model::Cluster> nodes;
+  const bool knows_needs = facts.cluster.has_layout() && !facts.application.parts.empty();
+  const application::DataNeeds needs = knows_needs ? rules::data_needs_of(facts) : application::DataNeeds();
   StackFindings found;
   for (std::size_t i = 0; i < stacks.size(); ++i)
     side_by_side.with(i, stacks[i].file, [&](const stackfile::StackFile& file, const Neighbours& neighbours) {
@@ -298,7 +303,8 @@ StackFindings check_stacks(rules::Facts& facts, std::vector<SingleStack> stacks,
                                     .swarm_judged = is_swarm_judged(facts) && !source.error,
                                     .traefiks = &neighbours.traefiks,
                                     .one_swarm = !source.guessed,
-                                    .stack_name = source.guessed ? std::string_view() : source.prefix};
+                                    .stack_name = source.guessed ? std::string_view() : source.prefix,
+                                    .needs = {&needs, source.prefix}};
       check_stack(facts, stacks[i], in, ask, found);
     });
   if (!stacks.empty() && stacks.front().is_whole_tree) facts.stack.tree = std::move(stacks.front().file.root);
@@ -320,10 +326,10 @@ StackFindings check_stacks(rules::Facts& facts, std::vector<SingleStack> stacks,
 void apply_comments(const rules::Facts& facts, std::vector<text::Finding>& findings,
                     std::vector<rules::Allowed>& allowed) {
   const model::ComposeSource& source = facts.cluster.compose_source;
-  move_all(rules::silence(findings, facts.file, facts.cluster.allowances, facts.today), allowed);
+  move_all(rules::silence(findings, facts.file, facts.cluster.allowances, facts.cluster.today), allowed);
   apply_comments_at_tables(facts, findings, allowed);
   for (std::size_t i = 1; i < source.files.size(); ++i)
-    move_all(rules::silence(findings, source.files[i], source.allowances[i], facts.today), allowed);
+    move_all(rules::silence(findings, source.files[i], source.allowances[i], facts.cluster.today), allowed);
 }
 
 }  // namespace planner::pipeline

@@ -36,7 +36,7 @@ model::Cluster layout_for_files(const rules::Facts& facts);
 
 /// Checks a file that is deployed as it is written, and applies its allow comments. It sets FileAndLayout::judged
 /// itself.
-rules::Checked check_written_file(rules::FileAndLayout in, const Ask& ask);
+rules::Checked check_written_file(rules::FileAndLayout in, const Ask& ask, std::string_view today);
 
 /// Checks all stacks of `facts`, which are `stacks` if there are any. It borrows `facts.stack.tree`, which is too large
 /// to copy. Below Depth::findings, it looks only for StackFindings::refused.

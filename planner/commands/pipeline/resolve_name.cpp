@@ -85,13 +85,10 @@ Client client_of(const model::Cluster& cluster, const AskedFrom& asked) {
 
 ResolvedName resolve_name(std::string_view text, std::string_view file, const AskedFrom& from,
                           const std::vector<std::string>& down, std::string_view format,
-                          const model::FileLookup& read) {
-  if (std::optional<text::Finding> refused =
-          intake::refuse_kind(text, file, intake::Wanted::spec, "dns resolve"))
+                          const model::InputFiles& inputs) {
+  if (std::optional<text::Finding> refused = intake::refuse_kind(text, file, intake::Wanted::spec, "dns resolve"))
     return {false, {std::move(*refused)}, {}, {}, false};
   // The services decide which load balancers pass the health check.
-  model::InputFiles inputs;
-  inputs.read = read;
   Opened opened = open_layout(text, file, inputs);
   if (!opened.cluster) return {false, std::move(opened.errors), {}, {}, false};
   if (!opened.compose.empty()) return {false, std::move(opened.compose), {}, {}, false};
@@ -104,9 +101,7 @@ ResolvedName resolve_name(std::string_view text, std::string_view file, const As
     failure.errors.push_back({{}, "", "the spec has no [dns]: add it, with the zone of your load balancers' names"});
   if (!failure.errors.empty()) return {true, {}, model::visible(std::move(failure.errors)), {}, false};
   geodns::Entrances entrances =
-      geodns::fails_over(cluster)
-          ? geodns::entrances_after(cluster, failure.failure)
-          : geodns::find_entrances(cluster.topology, failure::read_failure(cluster.topology, {}).failure);
+      geodns::fails_over(cluster) ? geodns::entrances_after(cluster, failure.failure) : geodns::find_entrances(cluster);
   geodns::Order order = client.network != nullptr ? geodns::order_in(cluster, entrances, *client.network)
                                                   : geodns::order_in(cluster, entrances, client.country, client.points);
   const bool first_is_dead =

@@ -29,6 +29,6 @@ struct AskedFrom {
 /// `down`: references as in a simulation. `format`: text or json.
 ResolvedName resolve_name(std::string_view text, std::string_view file, const AskedFrom& from,
                           const std::vector<std::string>& down, std::string_view format,
-                          const model::FileLookup& read = {});
+                          const model::InputFiles& inputs = {});
 
 }  // namespace planner::pipeline

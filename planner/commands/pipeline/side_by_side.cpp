@@ -1,5 +1,6 @@
 #include "planner/commands/pipeline/side_by_side.hpp"
 
+#include "planner/base/text/path.hpp"
 #include "planner/input/stackfile/stack.hpp"
 #include "planner/rules/services/traefik_services.hpp"
 
@@ -8,6 +9,7 @@ namespace planner::pipeline {
 stackfile::StackFile seen_from_outside(const stackfile::StackFile& file, const std::string& stack,
                                        const std::string& shown) {
   stackfile::StackFile seen{.file = shown, .services = file.services, .root = file.root};
+  seen.folder_of_paths = text::folder_of(file.file);
   if (stack.empty()) return seen;
   for (model::Service& service : seen.services) {
     service.name = stackfile::deployed_name(stack, service.name);

@@ -4,12 +4,16 @@
 #include <iterator>
 #include <map>
 
+#include "planner/analysis/application/find_parts.hpp"
 #include "planner/base/model/derived_cluster.hpp"
 #include "planner/base/model/service_origin.hpp"
 #include "planner/commands/pipeline/check_stacks.hpp"
 #include "planner/commands/pipeline/merge_stacks.hpp"
+#include "planner/commands/pipeline/side_by_side.hpp"
 #include "planner/input/layout/read_spec.hpp"
+#include "planner/rules/file_on_layout.hpp"
 #include "planner/rules/run_rules.hpp"
+#include "planner/rules/services/local_data.hpp"
 
 namespace planner::pipeline {
 namespace {
@@ -26,19 +30,38 @@ std::vector<std::string> deployed_keys(const stackfile::Stack& stack, const text
 
 bool stops_stack(const rules::Rule& rule) { return rule.stops_stack; }
 
-/// Returns the errors that no comment allows. `layout` needs only the nodes and the shared folders.
-rules::Checked check_filled_stack(const rules::Facts& facts, const FilledStack& stack, model::Cluster layout,
-                                  std::vector<capacity::StackRoom> rooms) {
-  const stackfile::StackFile& file = *stack.read;
+/// A warning has settings if it depends on nodes that only the running Swarm shows.
+void keep_harmful(std::vector<text::Finding>& findings) {
+  std::erase_if(findings, [](const text::Finding& each) { return each.settings.empty(); });
+}
+
+rules::NeedsOfStack needs_of(const rules::Facts& facts, const application::DataNeeds& needs, const FilledStack& stack) {
+  const model::StackSource* source = model::find_stack(facts.cluster, stack.name);
+  return {&needs, source == nullptr ? std::string_view() : source->prefix};
+}
+
+/// Returns the findings with settings that no comment allows. `layout` needs only the nodes and the shared folders.
+/// `files` has what the stack sees of the others.
+rules::Checked check_filled_stack(const rules::Facts& facts, const application::DataNeeds& needs,
+                                  const FilledStack& stack, model::Cluster layout,
+                                  std::vector<capacity::StackRoom> rooms,
+                                  std::vector<stackfile::StackFile> files = {}) {
+  const stackfile::StackFile& file = files.emplace_back(*stack.read);
   if (const model::StackSource* source = model::find_stack(facts.cluster, stack.name))
     layout.quorums = quorums_seen_by(*source, facts.cluster);
   else
     layout.quorums = facts.cluster.quorums;
   const capacity::StackOnLayout on_nodes{std::move(rooms), {}, {}};
-  const rules::FileAndLayout input{file, &on_nodes, layout, {&file, 1}};
+  const rules::FileAndLayout input{.stack = file,
+                                   .judged = &on_nodes,
+                                   .layout = layout,
+                                   .files = files,
+                                   .one_swarm = true,
+                                   .stack_name = stack.name,
+                                   .needs = needs_of(facts, needs, stack)};
   rules::Checked checked{rules::run_rules({.files = {&input, 1}}, stops_stack), {}};
   if (stack.as_written) {
-    checked.allowed = rules::silence(checked.findings, file.file, file.allowances, facts.today);
+    checked.allowed = rules::silence(checked.findings, file.file, file.allowances, facts.cluster.today);
     name_origins(checked.findings, stack.files);
   } else {
     for (text::Finding& finding : checked.findings)
@@ -46,7 +69,7 @@ rules::Checked check_filled_stack(const rules::Facts& facts, const FilledStack& 
     apply_comments(facts, checked.findings, checked.allowed);
     layout::name_bases(facts.cluster.bases, checked.findings);
   }
-  checked.findings = stops_among(checked.findings);
+  keep_harmful(checked.findings);
   return checked;
 }
 
@@ -58,9 +81,17 @@ std::vector<text::Finding> stops_among(const std::vector<text::Finding>& finding
   return stops;
 }
 
+std::vector<text::Finding> stops_of_plan(const std::vector<text::Finding>& findings) {
+  std::vector<text::Finding> stops = stops_among(findings);
+  std::ranges::copy_if(findings, std::back_inserter(stops),
+                       [](const text::Finding& each) { return each.rule == "no-managers"; });
+  return stops;
+}
+
 std::vector<StoppingFinding> stopping_findings(const report::Report& report) {
   const rules::Facts& facts = report.facts;
-  std::vector<text::Finding> findings = stops_among(rules::run_rules({.facts = &facts}, stops_stack));
+  std::vector<text::Finding> findings = rules::run_rules({.facts = &facts}, stops_stack);
+  keep_harmful(findings);
   std::vector<rules::Allowed> allowed;
   apply_comments(facts, findings, allowed);
   layout::name_bases(facts.cluster.bases, findings);
@@ -76,22 +107,36 @@ std::vector<StoppingFinding> stopping_findings(const report::Report& report) {
   return stopping;
 }
 
-std::vector<text::Finding> stops_on_spec(const rules::Facts& facts, const FilledStack& stack) {
+std::vector<text::Finding> stops_on_spec(const rules::Facts& facts, const FilledStack& stack,
+                                         std::span<const FilledStack> all) {
   if (!stack.read) return {};
   model::Cluster layout = model::infrastructure_of(facts.cluster);
   layout.shared = facts.cluster.shared;
-  return check_filled_stack(facts, stack, std::move(layout),
-                            capacity::rooms_of(facts.cluster.topology, stack.read->services))
-      .findings;
+  std::vector<stackfile::StackFile> others;
+  for (const FilledStack& other : all)
+    if (other.name != stack.name && other.read) others.push_back(seen_from_outside(*other.read, other.name, ""));
+  return stops_among(check_filled_stack(facts, rules::data_needs_of(facts), stack, std::move(layout),
+                                        capacity::rooms_of(facts.cluster.topology, stack.read->services),
+                                        std::move(others))
+                         .findings);
 }
 
-StopsForDeploy stops_for_deploy(const rules::Facts& facts, const FilledStack& stack,
-                                std::span<const std::string> shared) {
+application::DataNeeds data_needs_of_files(const model::InputFiles& inputs) {
+  const model::GivenStack& first = inputs.stacks.front();
+  const Opened opened = open_layout(first.text, first.name, inputs);
+  if (!opened.cluster) return {};
+  const stackfile::Stack stack = stackfile::make_stack(*opened.cluster);
+  return application::find_data_needs(*opened.cluster, stack, application::find_parts(*opened.cluster, stack));
+}
+
+StopsForDeploy stops_for_deploy(const rules::Facts& facts, const application::DataNeeds& needs,
+                                const FilledStack& stack, std::span<const std::string> shared) {
   if (!stack.read) return {};
   model::Cluster layout;
   layout.shared.assign(shared.begin(), shared.end());
-  rules::Checked checked = check_filled_stack(
-      facts, stack, std::move(layout), std::vector(stack.read->services.size(), capacity::StackRoom{.may_grow = true}));
+  const stackfile::DataPlaces places = rules::data_places({*stack.read, nullptr, layout, {}});
+  const std::vector<capacity::StackRoom> anywhere(stack.read->services.size(), {.may_grow = true});
+  const rules::Checked checked = check_filled_stack(facts, needs, stack, layout, anywhere);
   StopsForDeploy result;
   result.allows_plain_overlays = rules::is_allowed_anywhere(facts, "overlay-unencrypted", stack.read->allowances);
   for (const text::Finding& finding : checked.findings) {
@@ -99,8 +144,12 @@ StopsForDeploy stops_for_deploy(const rules::Facts& facts, const FilledStack& st
     for (const text::HarmfulSetting& each : finding.settings)
       result.stops.back().settings.push_back({each.service, each.path, each.when});
   }
+  result.allows_two_writers = rules::is_allowed_anywhere(facts, "database-run-twice", stack.read->allowances);
+  for (const model::Service& service : stack.read->services)
+    if (rules::local_data_of(service, places, rules::need_of(needs_of(facts, needs, stack), service)))
+      result.with_local_data.insert(service.name);
   for (const rules::Allowed& each : checked.allowed)
-    if (each.finding.rule == "volume-left-behind") result.unpinned.insert(each.finding.place);
+    if (each.finding.rule == "volume-left-behind") result.with_local_data.erase(each.finding.place);
   return result;
 }
 

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "planner/base/docker/names.hpp"
+#include "planner/base/docker/short_syntax.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/nearest.hpp"
@@ -214,6 +215,9 @@ model::Service read_converted(Conversion& conversion, yaml::YamlField entry) {
   service.name = entry.key;
   service.as_written = conversion.as_written || conversion.is_given;
   service.other_keys = stackfile::other_keys_of(std::move(entry.value));
+  for (model::PortMapping& port : service.ports)
+    if (const auto address = conversion.port_addresses.find(port.where); address != conversion.port_addresses.end())
+      port.may_be_public = docker::is_every_address(address->second);
   for (const stackfile::DeployTimeValue& value : stackfile::deploy_time_values(service))
     conversion.change(
         model::ComposeChange::Kind::rewritten, value.where, fmt::format("services.{}.{}", service.name, value.key),
@@ -260,10 +264,11 @@ bool check_services_of_files(Conversion& conversion, yaml::YamlValue& root, cons
 void convert_for_hosts(Conversion& conversion, yaml::YamlValue root, const model::Cluster& cluster,
                        const model::StackSource& stack, model::StackContent& content) {
   settle_for_hosts(conversion, root, cluster);
-  yaml::YamlValue analysed = as_analysed(conversion, root);
+  auto [analysed, local_ports] = as_analysed(conversion, root);
   check_defined(conversion, analysed);
   content.services = services_of(conversion, yaml::mapping_in(analysed, "services"), cluster, stack);
-  finish_for_hosts(root, cluster);
+  for (model::Service& service : content.services) service.local_ports = std::move(local_ports[service.name]);
+  finish_for_hosts(root, cluster, content.services);
   content.objects.volumes = yaml::mapping_in(analysed, "volumes").entries;
   content.tree = model::ComposeTree(std::move(root));
 }
@@ -283,7 +288,7 @@ void convert(Conversion& conversion, yaml::YamlValue root, const model::Cluster&
   }
   if (conversion.is_full()) return;
   if (!conversion.as_written && !stack.files.empty() && !stack.states_env_file)
-    content.dot_env = find_dot_env(conversion, services);
+    content.dot_env = find_dot_env(conversion, root);
   if (conversion.on_hosts) return convert_for_hosts(conversion, std::move(root), cluster, stack, content);
   std::map<std::string, std::vector<std::string>> depends_on;  // the next steps remove these keys
   std::map<std::string, std::vector<model::Text>> awaited;
@@ -299,6 +304,7 @@ void convert(Conversion& conversion, yaml::YamlValue root, const model::Cluster&
   if (!conversion.as_written) check_defined(conversion, root);
   if (!conversion.as_written) note_opened_ports(conversion, root);
   if (!conversion.as_written) open_networks_of_orchestrator(conversion, root);
+  if (!conversion.as_written) protect_configs_with_passwords(conversion, root);
   mount_as_configs(conversion, root, stack.as_configs);
   content.tree = model::ComposeTree(root);
   rewrite_objects(conversion, root, content.objects);

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/env_file.hpp"
@@ -23,6 +24,25 @@ std::vector<std::string> profiles_in(std::string_view text) {
   }
   return names;
 }
+
+/// Says whether the values of the file change a text, for each variable that the tree shows.
+struct DotEnvEffects {
+  const model::Variables &without, &with;
+  std::map<std::string, bool> changes = {};
+
+  void look_below(const yaml::YamlValue& value) {
+    const docker::Template parts = open_parts(value);
+    for (const std::string& name : docker::names_in(parts))
+      changes[name] |= docker::evaluate(parts, without).text != docker::evaluate(parts, with).text;
+    for (const yaml::YamlValue& item : value.items) look_below(item);
+    for (const yaml::YamlField& entry : value.entries) {
+      if (entry.value.is_null()) changes[entry.key] = true;  // A bare name gets the value of that variable.
+      look_below(entry.value);
+    }
+  }
+
+  bool may_change(const std::string& name) const { return !changes.contains(name) || changes.at(name); }
+};
 
 /// Finds the settings of the services that use a variable of the file.
 struct DotEnvUsers {
@@ -57,18 +77,25 @@ struct DotEnvUsers {
 
 }  // namespace
 
-model::DotEnv find_dot_env(Conversion& conversion, const yaml::YamlValue& services) {
+model::DotEnv find_dot_env(Conversion& conversion, const yaml::YamlValue& root) {
   model::DotEnv result{conversion.dot_env(), {}};
   std::set<std::string, std::less<>> used = conversion.variables;
   const model::FileReading reading = used.empty() ? model::FileReading{} : conversion.read_env(result.file);
   if (!reading.text) return {};
-  for (const docker::EnvLine& line : docker::read_env_file(*reading.text).lines)
-    if (line.value && used.erase(line.name) > 0 && !conversion.scope->known.contains(line.name) &&
-        !conversion.unresolved.contains(line.name))
-      result.names.push_back(line.name);
+  const model::Variables& known = conversion.scope->known;
+  model::Variables with_file = known;
+  for (const docker::EnvLine& line : docker::read_env_file(*reading.text).lines) {
+    if (!line.value || known.contains(line.name) || conversion.unresolved.contains(line.name)) continue;
+    with_file[line.name] = *line.value;
+    if (used.erase(line.name) > 0) result.names.push_back(line.name);
+  }
+  DotEnvEffects effects{known, with_file};
+  effects.look_below(root);
+  for (const model::FixedVariable& fixed : conversion.outside.fixed) effects.changes[fixed.name] = true;
+  std::erase_if(result.names, [&](const std::string& name) { return !effects.may_change(name); });
   if (result.names.empty()) return {};
   std::ranges::sort(result.names);
-  DotEnvUsers{conversion.stack, result}.look_at(services);
+  DotEnvUsers{conversion.stack, result}.look_at(*root.get("services"));
   conversion.changes.push_back(
       {model::ComposeChange::Kind::left_out,
        result.file,

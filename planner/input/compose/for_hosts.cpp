@@ -3,8 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
+#include "planner/base/catalogue/served_product.hpp"
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/docker/rival_keys.hpp"
 #include "planner/base/docker/short_syntax.hpp"
@@ -53,18 +55,36 @@ void settle_default_ports(Conversion& scratch, yaml::YamlValue& service) {
 }
 
 /// Compose keeps some ports from clients, such as those on one address. No load balancer or firewall may open them.
-void drop_private_ports(Conversion& scratch, yaml::YamlValue& root) {
+LocalPorts drop_local_ports(Conversion& scratch, yaml::YamlValue& root) {
+  LocalPorts dropped;
   note_opened_ports(scratch, root);
   for (const model::ComposeChange& change : scratch.changes) {
     if (change.opened_port.empty()) continue;
     for (yaml::YamlField& service : yaml::mapping_in(root, "services").entries)
-      if (change.path == fmt::format("services.{}.ports.host_ip", service.key))
+      if (change.path == fmt::format("services.{}.ports.host_ip", service.key)) {
+        dropped[service.key].emplace_back(change.opened_port, change.where);
         std::erase_if(yaml::value_in(service.value, "ports")->items,
                       [&](const yaml::YamlValue& port) { return port.where == change.where; });
+      }
+  }
+  return dropped;
+}
+
+/// Compose does not restart a container by default, so one round of reboots would end the application.
+void restart_by_default(yaml::YamlValue& written, std::span<const model::Service> services) {
+  std::set<std::string> awaited;
+  for (const yaml::YamlField& service : written.entries)
+    for (const model::Text& name : stackfile::read_awaited(service.value)) awaited.insert(*name);
+  for (const model::Service& service : services) {
+    yaml::YamlValue& keys = yaml::mapping_in(written, service.name);
+    const yaml::YamlValue* deploy = keys.get("deploy");
+    if (keys.find("restart") != nullptr || (deploy != nullptr && deploy->find("restart_policy") != nullptr)) continue;
+    if (!model::is_run_once(service) && !awaited.contains(service.name) && !catalogue::only_prepares_files(service))
+      yaml::set(keys, "restart", yaml::new_text(stackfile::compose_restart_of(std::nullopt), keys));
   }
 }
 
-/// Compose does not restart a container by default, and misreads a policy of Swarm that has no condition.
+/// Compose misreads a policy of Swarm that has no condition.
 void set_restart(yaml::YamlValue& service) {
   const std::string restart = stackfile::compose_restart_of(stackfile::read_service({"", {}, service}).restart);
   yaml::take(yaml::mapping_in(service, "deploy"), "restart_policy");
@@ -113,7 +133,7 @@ void settle_for_hosts(Conversion& conversion, yaml::YamlValue& root, const model
   move_host_files(conversion, root);
 }
 
-yaml::YamlValue as_analysed(const Conversion& conversion, yaml::YamlValue root) {
+AnalysedProject as_analysed(Conversion& conversion, yaml::YamlValue root) {
   Conversion scratch{.inputs = conversion.inputs, .stack = conversion.stack, .spec_folder = "", .project_folder = ""};
   scratch.source.files = conversion.source.files;
   scratch.scope = conversion.scope;
@@ -121,19 +141,18 @@ yaml::YamlValue as_analysed(const Conversion& conversion, yaml::YamlValue root) 
   std::erase_if(services, [](const yaml::YamlField& service) { return service.value.find("profiles") != nullptr; });
   for (yaml::YamlField& service : services) settle_default_ports(scratch, service.value);
   lengthen(scratch, root);
-  drop_private_ports(scratch, root);
+  LocalPorts local_ports = drop_local_ports(scratch, root);
   rewrite_services(scratch, root);
-  return root;
+  conversion.port_addresses = std::move(scratch.port_addresses);
+  return {std::move(root), std::move(local_ports)};
 }
 
-void finish_for_hosts(yaml::YamlValue& root, const model::Cluster& cluster) {
+void finish_for_hosts(yaml::YamlValue& root, const model::Cluster& cluster, std::span<const model::Service> services) {
+  restart_by_default(yaml::mapping_in(root, "services"), services);
   for (const model::Service& service : cluster.services) {
-    yaml::YamlValue& services = yaml::mapping_in(root, "services");
-    const bool is_only_in_spec = services.find(service.name)->where.file <= 0;
-    yaml::YamlValue& keys = yaml::mapping_in(services, service.name);
+    yaml::YamlValue& keys = yaml::mapping_in(yaml::mapping_in(root, "services"), service.name);
     const model::ComposeKeys& spec = *service.compose_keys;
-    const bool has_table = spec.is_written_as("deploy.restart_policy", "restart") && keys.find("restart") == nullptr;
-    if (has_table || (is_only_in_spec && !spec.written.contains("deploy.restart_policy"))) set_restart(keys);
+    if (spec.is_written_as("deploy.restart_policy", "restart") && keys.find("restart") == nullptr) set_restart(keys);
     if (!spec.written.contains("deploy.labels") || spec.is_written_as("deploy.labels", "labels")) move_labels(keys);
     gather_resources(keys);
     if (yaml::is_empty(yaml::mapping_in(keys, "deploy"))) yaml::take(keys, "deploy");

@@ -63,7 +63,8 @@ bool judge_address(Conversion& conversion, const yaml::YamlValue& at, const dock
   const std::string& written = port.address;
   fix_variables(conversion, at, docker::names_in_text(written), path);
   const std::string address = docker::default_of(written).value_or(written);
-  if (address.empty() || conversion.as_written) return true;  // deploy ignores the address
+  if (address.empty()) return true;
+  if (conversion.as_written && !docker::is_every_address(address)) return true;  // deploy ignores the address
   if (!docker::is_loopback(address)) {
     conversion.port_addresses.emplace(at.where, address);
     return true;

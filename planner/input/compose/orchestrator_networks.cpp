@@ -1,11 +1,12 @@
-// Appwrite's orchestrator starts plain containers through the Docker socket, and they can join only an attachable
-// overlay network. Source: open-runtimes/orchestrator 2.2.4; swarmkit manager/resourceapi/allocator.go.
+// Appwrite's orchestrator and its executor start plain containers through the Docker socket, and they can join only an
+// attachable overlay network. Source: open-runtimes/orchestrator 2.2.4; swarmkit manager/resourceapi/allocator.go.
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <set>
 
 #include "planner/base/docker/read_value.hpp"
+#include "planner/base/docker/short_syntax.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/input/compose/steps.hpp"
 #include "planner/input/stackfile/appwrite_services.hpp"
@@ -18,10 +19,12 @@ namespace {
 std::set<std::string> networks_of_builds(const yaml::YamlValue& services) {
   std::set<std::string> names;
   for (const yaml::YamlField& entry : services.entries) {
-    if (!stackfile::is_orchestrator({.image = docker::read_text(entry.value.get("image"))})) continue;
+    const model::Service image{.image = docker::read_text(entry.value.get("image"))};
+    if (!stackfile::is_orchestrator(image) && !stackfile::is_executor(image)) continue;
     const model::Service service = stackfile::read_service(entry);
-    for (const std::string_view variable : {"ORCHESTRATOR_NETWORK", "DOCKER_NETWORK"})
-      if (const model::Text* name = stackfile::variable_of(service, variable)) names.insert(**name);
+    for (const std::string_view variable : {"ORCHESTRATOR_NETWORK", "DOCKER_NETWORK", "OPR_EXECUTOR_NETWORK"})
+      if (const model::Text* list = stackfile::variable_of(service, variable))
+        for (std::string& name : docker::split_options(**list)) names.insert(std::move(name));
   }
   return names;
 }
@@ -43,8 +46,7 @@ void open_networks_of_orchestrator(Conversion& conversion, yaml::YamlValue& root
     yaml::YamlValue at = network.value;
     at.where = network.where;
     yaml::set(network.value, "attachable", yaml::new_plain("true", at));
-    conversion.rewritten(at, "networks." + network.key,
-                         "becomes attachable, because Appwrite's orchestrator starts containers on it");
+    conversion.rewritten(at, "networks." + network.key, "becomes attachable, because Appwrite starts containers on it");
   }
 }
 

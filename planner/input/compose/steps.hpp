@@ -1,5 +1,6 @@
 #pragma once
 // The steps that convert the tree of a compose file to services, in order, and the parts that they share.
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -70,7 +71,7 @@ void check_defined(Conversion& conversion, const yaml::YamlValue& root);
 /// For the merged files: convert env_file to environment, and convert or remove the keys that deploy ignores.
 void read_env_files(Conversion& conversion, yaml::YamlValue& root);
 void read_label_files(Conversion& conversion, yaml::YamlValue& root);
-model::DotEnv find_dot_env(Conversion& conversion, const yaml::YamlValue& services);
+model::DotEnv find_dot_env(Conversion& conversion, const yaml::YamlValue& root);
 void rewrite_services(Conversion& conversion, yaml::YamlValue& root);
 void take_inline_objects(Conversion& conversion, yaml::YamlValue& root);
 
@@ -87,16 +88,27 @@ yaml::YamlValue& add_digest_to_name(Conversion& conversion, yaml::YamlField& obj
 /// Replaces the bind mounts of `paths` with configs. It runs before rewrite_objects, which names them.
 void mount_as_configs(Conversion& conversion, yaml::YamlValue& root, std::span<const model::ComposeFile> paths);
 
+/// Turns each config whose file has a password into a secret at the same path.
+void protect_configs_with_passwords(Conversion& conversion, yaml::YamlValue& root);
+
 /// For each service, before stackfile::read_service reads it.
 void check_service(Conversion& conversion, yaml::YamlField& service);
+
+/// Has Service::local_ports by the name of the service.
+using LocalPorts = std::map<std::string, std::vector<model::Text>>;
+
+struct AnalysedProject {
+  yaml::YamlValue root;
+  LocalPorts local_ports;
+};
 
 /// In a decentralized plan these take the place of the steps that convert keys for Swarm. `as_analysed` returns the
 /// services that run, in the form that stackfile::read_service needs. `finish_for_hosts` runs after the analysis.
 void settle_for_hosts(Conversion& conversion, yaml::YamlValue& root, const model::Cluster& cluster);
 void check_clashes_on_host(Conversion& conversion, const yaml::YamlValue& services);
 void move_host_files(Conversion& conversion, yaml::YamlValue& root);
-yaml::YamlValue as_analysed(const Conversion& conversion, yaml::YamlValue root);
-void finish_for_hosts(yaml::YamlValue& root, const model::Cluster& cluster);
+AnalysedProject as_analysed(Conversion& conversion, yaml::YamlValue root);
+void finish_for_hosts(yaml::YamlValue& root, const model::Cluster& cluster, std::span<const model::Service> services);
 
 // Variables.
 

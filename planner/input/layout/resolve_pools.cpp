@@ -138,6 +138,8 @@ model::Pool make_pool(Resolver& resolver, const PoolSpec& spec, model::PlaceInde
   pool.name = text_of(spec.name);
   pool.where = spec.where;
   pool.availability = availability_of(resolver, spec, defaults_of(resolver.spec, role), role);
+  pool.is_drained_by_default = pool.availability == model::Availability::drain &&
+                               !either(spec.availability, defaults_of(resolver.spec, role), &PoolSpec::availability);
   pool.in_swarm = resolver.cluster.control == model::Control::centralized && !inherited.edge;
   copy_sizes(pool, spec, inherited.machines, defaults);
   TextMap labels = defaults ? defaults->labels : TextMap{};

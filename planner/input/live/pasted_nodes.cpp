@@ -164,6 +164,23 @@ std::optional<text::Finding> check_infos(const std::vector<EngineInfo>& infos, D
   return std::nullopt;
 }
 
+/// The steps for a Swarm without a leader rest on the view of one manager, so another one's output would go unread.
+std::optional<text::Finding> refuse_second_witness(const std::vector<EngineInfo>& infos, const Dump& dump) {
+  const EngineInfo* first = nullptr;
+  for (const EngineInfo& info : infos) {
+    if (!info.is_manager || info.error.empty()) continue;
+    if (first != nullptr && first->id != info.id)
+      return text::Finding{
+          .rule = "unknown-file",
+          .message = fmt::format("this is the output of docker info from a second manager, after that in {}",
+                                 line_words(dump.files, first->where.line)),
+          .where = info.where,
+          .help = "give swarmplan the output of one manager at a time"};
+    first = &info;
+  }
+  return std::nullopt;
+}
+
 /// Returns the most informative output: the last from a manager with a leader, else the last that lists managers.
 const EngineInfo* best_info(const std::vector<EngineInfo>& infos) {
   const EngineInfo* best = nullptr;
@@ -212,7 +229,7 @@ std::optional<text::Finding> merge_pasted(Pasted pasted, Dump& dump) {
   const EngineInfo* info = best_info(pasted.infos);
   dump.autolock = dump.autolock || (info != nullptr && info->autolock);
   if (info != nullptr) take_heartbeat(*info, dump);
-  if (lacks_leader(dump)) return std::nullopt;
+  if (lacks_leader(dump)) return refuse_second_witness(pasted.infos, dump);
   if (std::optional<text::Finding> trouble = check_infos(pasted.infos, dump)) return trouble;
   if (dump.nodes.empty() && info != nullptr) add_nodes_of(*info, dump);
   note_missing_nodes(info, is_pretty, dump);

@@ -23,6 +23,7 @@
 #include "planner/base/text/word_list.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/appwrite_services.hpp"
+#include "planner/input/stackfile/kept_data.hpp"
 #include "planner/input/stackfile/sqlite_file.hpp"
 
 namespace planner::stackfile {
@@ -381,6 +382,7 @@ DataFolder folder_of_other_program(const model::Service& service) {
     const PossibleFolder uploads = of_bitnami ? PossibleFolder{"/bitnami/wordpress/wp-content/uploads", ""}
                                               : PossibleFolder{"/var/www/html/wp-content/uploads", "/var/www/html"};
     if (!is_covered(service, uploads)) result = not_covered(service, {uploads.path, ""}, "");
+    result.needed = {{uploads.path, ""}};
   } else if (const std::optional<SqliteFile> file = find_sqlite(service); file && file->mount == nullptr) {
     result.mounted = DataFolder::Mounted::no;
     result.mount_at = {file->unmounted_path.substr(0, file->unmounted_path.rfind('/'))};
@@ -409,6 +411,20 @@ std::string DataFolder::mount_words() const {
   std::string words;
   for (const std::string& each : mount_at) words += (words.empty() ? "" : " and another at ") + text::shortened(each);
   return words;
+}
+
+bool holds_data_of_product(const model::Service& service, const model::Mount& mount) {
+  const DataFolder& folder = service.fact<find_data_folder>();
+  std::vector<std::string_view> paths;
+  if (!folder.path.empty()) paths.emplace_back(folder.path);
+  for (const PossibleFolder& each : folder.needed) paths.emplace_back(each.path);
+  const auto is_below_mount = [&](std::string_view path) { return catalogue::lies_under(path, *mount.target); };
+  const auto is_above_mount = [&](std::string_view path) { return catalogue::lies_under(*mount.target, path); };
+  if (std::ranges::any_of(paths, is_below_mount)) return true;
+  if (is_beside_database(mount)) return false;
+  const Product* product = catalogue::product_served(service);
+  const bool may_be_anywhere = folder.path.empty() || folder.mounted != DataFolder::Mounted::yes;
+  return std::ranges::any_of(paths, is_above_mount) || (product != nullptr && product->is_store() && may_be_anywhere);
 }
 
 std::vector<std::string> folders_to_mount(const DataFolder& folder) {

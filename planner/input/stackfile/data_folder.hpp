@@ -52,6 +52,10 @@ struct DataFolder {
 /// Finds the data folder from the image, command and environment of the service, and compares it with the mounts.
 DataFolder data_folder_of(const model::Service& service);
 
+/// Returns true if the mount is where a known product keeps its data: at that folder, above it or inside it. For a
+/// store whose folder is not known, any mount counts that is not for settings or backups.
+bool holds_data_of_product(const model::Service& service, const model::Mount& mount);
+
 /// Returns the paths that need a named volume, also where an anonymous one covers them. Empty if they are not known.
 std::vector<std::string> folders_to_mount(const DataFolder& folder);
 

@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <array>
 
 #include "planner/base/catalogue/service_product.hpp"
 #include "planner/base/docker/docker_values.hpp"
@@ -14,6 +15,7 @@
 #include "planner/input/stackfile/data_folder.hpp"
 #include "planner/input/stackfile/proxy_certificates.hpp"
 #include "planner/input/stackfile/read_service.hpp"
+#include "planner/input/stackfile/sqlite_file.hpp"
 
 namespace planner::stackfile {
 namespace {
@@ -310,6 +312,31 @@ MountData DataPlaces::of(const model::Service& service, const model::Mount& moun
   data.certificates = data.reach > DataReach::all && holds_only_certificates(service, mount);
   if (data.certificates) data.reach = DataReach::none;
   return data;
+}
+
+/// A variable without a value may lead below a shared folder, if the user has declared one.
+bool DataPlaces::may_become_shared(const std::string& source) const {
+  const std::size_t variable = source.find('$');
+  if (variable == std::string::npos) return false;
+  const bool is_own_folder = std::ranges::any_of(std::array{"$HOME/", "${HOME}/", "$PWD/", "${PWD}/"},
+                                                 [&](const char* start) { return source.starts_with(start); });
+  return !is_own_folder && std::ranges::any_of(shared_, [&](const std::string& root) {
+    return root.starts_with(source.substr(0, variable));
+  });
+}
+
+bool DataPlaces::has_local_data(const model::Service& service, const model::Mount& mount) const {
+  const MountData data = of(service, mount);
+  if (data.reach == DataReach::none || mount.source->empty()) return false;
+  if (const std::optional<DataReach> stated = stated_reach(service)) return *stated > DataReach::all;
+  if (data.reach == DataReach::all) return false;
+  const auto volume = volumes_.find(*mount.source);
+  const bool is_of_stack = volume == volumes_.end() ? mount.source->find('$') == std::string::npos
+                                                    : !is_external_object(volume->second->value);
+  if (is_of_stack && data.path.empty() && data.reach != DataReach::unknown) return true;
+  if (may_become_shared(data.path.empty() ? *mount.source : data.path)) return false;
+  const std::optional<SqliteFile> sqlite = find_sqlite(service);
+  return holds_data_of_product(service, mount) || (sqlite && sqlite->certain && sqlite->mount == &mount);
 }
 
 KeptData DataPlaces::shown_by(const model::Service& service) const {

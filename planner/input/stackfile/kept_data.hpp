@@ -145,6 +145,10 @@ class DataPlaces {
   /// mount or a socket. The label swarmplan.data is ignored.
   MountData of(const model::Service& service, const model::Mount& mount) const;
 
+  /// Returns true if the mount certainly has data, and nothing shows that all nodes reach it. That holds for a volume
+  /// of the stack without shared storage, whatever the image is. A path on the node, an external volume or an unknown
+  /// driver may serve any purpose, so it counts only where a known product or SQLite keeps its data.
+  bool has_local_data(const model::Service& service, const model::Mount& mount) const;
   /// Returns the summary that the mounts and the image alone give, without the label swarmplan.data.
   KeptData shown_by(const model::Service& service) const;
 
@@ -153,6 +157,7 @@ class DataPlaces {
 
  private:
   MountData of_path(const std::string& path) const;
+  bool may_become_shared(const std::string& source) const;
   MountData of_volume(const model::Mount& mount) const;
   const yaml::YamlValue* cluster_spec_of(const model::Mount& mount) const;
   std::optional<ExclusiveVolume> exclusive_volume_of(const model::Service& service) const;

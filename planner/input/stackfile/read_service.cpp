@@ -78,6 +78,7 @@ void read_open_port(const docker::ShortPort& written, model::PortMapping& port) 
 bool read_short_port(const Text& whole, model::PortMapping& port) {
   const std::optional<docker::ShortPort> read = docker::parse_port(*whole);
   if (!read) return false;
+  port.may_be_public = !read->address.empty() && docker::is_every_address(read->address);
   if (!whole) {
     read_open_port(*read, port);
     return true;

@@ -79,8 +79,8 @@ struct StackTrouble {
 };
 
 struct StackFile {
-  std::string file{};                        // as the user named it
-  std::vector<model::Service> services{};    // in the order of the file
+  std::string file{};                      // as the user named it
+  std::vector<model::Service> services{};  // in the order of the file
   std::vector<StackObject> networks{}, volumes{}, secrets{}, configs{};
   std::vector<StackEnvFile> env_files{};             // those that were searched for
   model::DotEnv dot_env{};                           // the .env beside the file, if it has values for the stack
@@ -90,11 +90,12 @@ struct StackFile {
   std::vector<text::Finding> refused{};  // YAML that Docker's parser refuses; only message, position and place
   std::vector<StackTrouble> troubles{};  // by position
   std::vector<text::Allowance> allowances{};
-  yaml::YamlValue root{};  // the complete content
-  bool planned = false;    // made of a spec, which holds every service to nodes of some roles
-  std::string services_table{};  // of that spec, for advice: "services" or "stacks.shop.services"
-  bool found = false;      // in a folder: who found it compares its ports, with those of all folders
-  std::string why_incomplete{};  // of such a file, if it is a template or an override without its base
+  yaml::YamlValue root{};         // the complete content
+  bool planned = false;           // made of a spec, which holds every service to nodes of some roles
+  std::string services_table{};   // of that spec, for advice: "services" or "stacks.shop.services"
+  bool found = false;             // in a folder: who found it compares its ports, with those of all folders
+  std::string why_incomplete{};   // of such a file, if it is a template or an override without its base
+  std::string folder_of_paths{};  // of a stack as others see it: its relative paths begin there
 };
 
 /// The services with all their keys as written, in the order of `services`.

@@ -44,6 +44,12 @@ bool is_lone_database(const model::Service& service) {
          !has_word(settings_of(service).files, {".cnf", ".conf", ".sh", "conf.d"});
 }
 
+bool speaks_of_replication(const model::Service& service) {
+  if (!catalogue::database_served(service).empty()) return !is_database_without_replication(service);
+  const std::optional<Server>& server = server_of(service);
+  return server && !server->config.sign.empty();
+}
+
 /// Returns true if nothing suggests that the tasks of the service copy their data to each other.
 bool works_alone(const NamedService& named) {
   const model::Service& service = *named.service;
@@ -166,6 +172,7 @@ class Suspects {
     add(*siblings.front()->service, std::move(id), names,
         fmt::format("{} have the same image and {}", text::enumerate(names), named ? "name each other" : "keep data"));
     quorums_.back().by_data = !named && rests_on_mounts(*siblings.front()->service);
+    quorums_.back().by_settings = named || speaks_of_replication(*siblings.front()->service);
   }
 
   void look_at(const NamedService& named) {
@@ -180,6 +187,7 @@ class Suspects {
     }
     add(service, service.declared_name(), {service.name}, "each task keeps data");
     quorums_.back().by_data = !named_peers && rests_on_mounts(service);
+    quorums_.back().by_settings = named_peers || speaks_of_replication(service);
     quorums_.back().separate = !named_peers && !has_mount_of_slot(service, data_) && works_alone(named) &&
                                (data_.of(service).reach == stackfile::DataReach::node || is_lone_database(service));
   }

@@ -11,16 +11,24 @@ namespace {
 
 using When = text::HarmfulSetting::When;
 
-/// With one task on each node, every replica may have a node with its own data.
-bool may_spread(const model::Service& service, const Swarm& swarm) {
-  const int homes = service.max_per_node == 1 && !service.is_global() ? service.count() : 1;
+/// With one task on each node, every member of a quorum may have a node with its own data.
+bool may_spread(const model::Service& service, const Swarm& swarm, When when) {
+  const int homes = when == When::spread && service.max_per_node == 1 && !service.is_global() ? service.count() : 1;
   return std::ssize(usable_nodes(fitting_nodes(swarm, service))) > homes;
 }
 
-bool begins_to_spread(const ServiceChange& change, const Swarm& swarm) {
-  return may_spread(change.target.service, swarm) &&
-         (change.running == nullptr || !may_spread(change.running->service, swarm) || change.changes("volumes") ||
-          (change.changes("deploy.replicas") && change.target.service.count() > 1));
+bool begins_to_spread(const ServiceChange& change, const Swarm& swarm, When when) {
+  if (!may_spread(change.target.service, swarm, when)) return false;
+  if (change.running == nullptr || !may_spread(change.running->service, swarm, when)) return true;
+  return change.changes("volumes") || (change.target.service.count() > 1 && change.running->service.count() < 2);
+}
+
+bool faces_internet(const Check& check) {
+  const auto is_reached = [](const Node& node) {
+    return node.is_public || docker::label_of(node.attributes.labels, "role") == "loadbalancer";
+  };
+  return (check.request.spec && check.request.spec->faces_internet) ||
+         std::ranges::any_of(check.swarm.nodes, is_reached);
 }
 
 bool publishes(const RunningService& running, const std::string& target) {
@@ -39,17 +47,21 @@ bool changes_setting(const ServiceChange& change, const std::string& setting) {
 bool does_new_harm(const Check& check, const ServiceChange& change, const Doubt::Setting& doubted) {
   if (doubted.when == When::changed) return changes_setting(change, doubted.setting);
   if (change.action == Action::remove || doubted.when == When::joined) return false;
-  if (doubted.when == When::spread) return begins_to_spread(change, check.swarm);
+  if (doubted.when == When::spread || doubted.when == When::split)
+    return begins_to_spread(change, check.swarm, doubted.when);
+  if (doubted.when == When::exposed && !faces_internet(check)) return false;
   if (change.running == nullptr) return true;
+  if (doubted.when == When::created) return false;
   if (doubted.when == When::restarted) return change.restarts;
-  if (doubted.when == When::published) return !publishes(*change.running, doubted.setting);
+  if (doubted.when == When::published || doubted.when == When::exposed)
+    return !publishes(*change.running, doubted.setting);
   const stackfile::KeptData running = ServiceData(*change.running, change.running->service, check.request).kept;
   return !running.must_last || !running.unmounted;
 }
 
 void refuse_for_doubt(const Check& check, const ServiceChange& change, Problem problem, When when) {
   if (when != When::changed) problem.service = change.name();
-  if (when == When::spread) {
+  if (when == When::spread || when == When::split) {
     problem.allow = {"unpinned:" + change.name(), "data:" + change.name()};
     if (std::ranges::count(check.changes.refusals, problem.allow, &Problem::allow) > 0) return;
   }

@@ -63,8 +63,7 @@ class NewServiceCheck {
   /// The volumes of an earlier stack of this name may still be on some node, and a lost node moves the task too.
   void check_pin(const RequestedStack& stack, const ServiceChange& change, const ServiceData& data) const {
     const Nodes usable = usable_nodes(fitting_nodes(check_.swarm, change.target.service));
-    if (stack.unpinned.contains(change.requested->key)) return;
-    if (data.kept.must_last && data.is_local() && data.places_of(usable).size() > 1)
+    if (stack.with_local_data.contains(change.requested->key) && data.is_local() && data.places_of(usable).size() > 1)
       refuse_unpinned_start(check_, stack, change, usable);
   }
 

@@ -12,26 +12,6 @@
 namespace planner::deploy {
 namespace {
 
-/// Maps the name of each service to its spec.
-using Specs = std::map<std::string, const ServiceSpec*>;
-
-Specs running_specs(const Swarm& swarm) {
-  Specs specs;
-  for (const auto& [name, running] : swarm.services) specs[name] = &running;
-  return specs;
-}
-
-Specs specs_after(const Check& check) {
-  Specs specs = running_specs(check.swarm);
-  for (const StackChanges& stack : check.changes.stacks)
-    for (const ServiceChange& change : stack.services)
-      if (change.action == Action::remove)
-        specs.erase(change.name());
-      else
-        specs[change.name()] = &change.target;
-  return specs;
-}
-
 /// Returns the names of the unencrypted overlays that exist or are to be created.
 std::set<std::string> plain_overlays(const Check& check) {
   std::set<std::string> names;

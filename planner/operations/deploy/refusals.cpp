@@ -203,6 +203,23 @@ std::optional<Problem> unnamed_swarm(const Request& request, const Swarm& swarm)
       {"swarm"}};
 }
 
+Specs running_specs(const Swarm& swarm) {
+  Specs specs;
+  for (const auto& [name, running] : swarm.services) specs[name] = &running;
+  return specs;
+}
+
+Specs specs_after(const Check& check) {
+  Specs specs = running_specs(check.swarm);
+  for (const StackChanges& stack : check.changes.stacks)
+    for (const ServiceChange& change : stack.services)
+      if (change.action == Action::remove)
+        specs.erase(change.name());
+      else
+        specs[change.name()] = &change.target;
+  return specs;
+}
+
 Changes plan_wait(const Request& request, const Swarm& swarm) {
   if (std::optional<Problem> problem = other_swarm(request, swarm)) return {{}, {std::move(*problem)}};
   Changes changes = compare_stacks(request, swarm, {});
@@ -237,6 +254,7 @@ Changes plan_deploy(const Request& request, const Swarm& swarm, const Lookups& l
   check_existing_objects(check);
   check_data(check);
   check_new_services(check);
+  check_writers(check);
   check_doubts(check);
   check_overlays(check);
   drop_allowed(check);

@@ -1,6 +1,7 @@
 // Finds all reasons to refuse a deploy before anything changes. docs/scripts.md lists them.
 #pragma once
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -38,6 +39,14 @@ struct Check {
   void note(std::string sentence) const { changes.notes.push_back(std::move(sentence)); }
 };
 
+/// Maps the name of each service to its spec.
+using Specs = std::map<std::string, const ServiceSpec*>;
+
+Specs running_specs(const Swarm& swarm);
+
+/// Returns the services that run after the deploy, including those that it does not touch.
+Specs specs_after(const Check& check);
+
 /// Checks that the networks, secrets, configs, labels and nodes exist that the services need.
 void check_needs(const Check& check);
 
@@ -52,6 +61,9 @@ void check_doubts(const Check& check);
 
 /// Checks that no service begins to call others without encryption between public addresses.
 void check_overlays(const Check& check);
+
+/// Checks that no service begins to write to the files of another, in any stack.
+void check_writers(const Check& check);
 
 /// Checks that no running service loses its data.
 void check_data(const Check& check);

@@ -9,6 +9,7 @@
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/base64.hpp"
 #include "planner/base/text/nearest.hpp"
+#include "planner/rules/services/exposure.hpp"
 
 namespace planner::deploy {
 namespace {
@@ -89,6 +90,7 @@ SpecFacts facts_of_spec(const std::string& file, const model::Cluster& cluster, 
   spec.has_one_zone = std::ranges::count(topology.places, model::Level::zone, &model::Place::level) == 1;
   spec.has_one_region = std::ranges::count(topology.places, model::Level::region, &model::Place::level) == 1;
   spec.mtu = stack.mtu;
+  spec.faces_internet = rules::faces_internet(topology);
   return spec;
 }
 

@@ -50,8 +50,9 @@ struct RequestedStack {
   /// These say why the stack was not converted, such as a variable without a value.
   std::vector<Problem> problems = {};
   std::vector<Doubt> doubts = {};
-  /// A comment lets the services with these keys run on several nodes, although their data is local.
-  std::set<std::string> unpinned = {};
+  /// The services with these keys have local data that counts, and no comment lets them run on several nodes.
+  std::set<std::string> with_local_data = {};
+  bool allows_two_writers = false;           // A comment lets its services write to the files of others.
   bool allows_plain_overlays = false;        // A comment lets its services use them between public addresses.
   std::map<std::string, Stage> stages = {};  // by the key of the service; empty if there is only one
 
@@ -87,6 +88,7 @@ struct SpecFacts {
   std::set<std::string> members = {};  // These services are members of a data quorum.
   bool has_one_zone = false, has_one_region = false;
   std::optional<int> mtu = {};
+  bool faces_internet = false;  // It has a load balancer or a public address.
 };
 
 SpecFacts facts_of_spec(const std::string& file, const model::Cluster& cluster, const stackfile::Stack& stack);

@@ -6,6 +6,7 @@
 
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/model/service_origin.hpp"
+#include "planner/base/text/last_day.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/print_yaml.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
@@ -72,7 +73,7 @@ UpdateNotes update_notes(const model::Cluster& cluster) {
   UpdateNotes notes;
   const auto add = [&](std::size_t file, const std::vector<text::Allowance>& comments) {
     for (const text::Allowance& each : comments) {
-      if (each.rule != "update-restarts-all-members" || each.reason.empty()) continue;
+      if (each.rule != "update-restarts-all-members" || !text::is_in_force(each, cluster.today)) continue;
       for (const int line : {each.where.line, each.where.line + 1})
         notes[{file == 0 ? each.where.file : static_cast<int>(file), line}] =
             fmt::format("swarmplan: allow {} because {}", each.rule, each.reason);

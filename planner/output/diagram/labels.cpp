@@ -55,12 +55,25 @@ struct Obstacles {
   }
 };
 
-std::optional<Box> take_room(const Label& label, const Box& page, Obstacles& taken) {
+double distance_between(const Point& at, const Box& box) {
+  return std::hypot(std::clamp(at.x, box.x, box.right()) - at.x, std::clamp(at.y, box.y, box.bottom()) - at.y);
+}
+
+/// A reader gives a label to the dot that stands next to it.
+bool is_beside_other(const Label& label, const Box& box, std::span<const Label> all) {
+  return std::ranges::any_of(all, [&](const Label& other) {
+    return &other != &label && other.at.size() == 1 &&
+           distance_between(other.at.front(), box) < kFirstRing + kRingStep / 2;
+  });
+}
+
+/// The label keeps away from the dots of `others`.
+std::optional<Box> take_room(const Label& label, std::span<const Label> others, const Box& page, Obstacles& taken) {
   for (double distance = kFirstRing; distance <= std::max(label.reach, kFirstRing); distance += kRingStep)
     for (const Point& at : label.at)
       for (const Point& corner : places_at(distance, label)) {
         const Box box{at.x + corner.x, at.y + corner.y, label.width, label.height};
-        if (!inside(box, page) || !taken.leave_free(box, at)) continue;
+        if (!inside(box, page) || !taken.leave_free(box, at) || is_beside_other(label, box, others)) continue;
         taken.boxes.push_back(box);
         if (const std::optional<Line> leader = leader_of(at, box)) taken.lines.push_back(*leader);
         return box;
@@ -93,7 +106,10 @@ std::vector<std::optional<Box>> place_labels(std::span<const Label> labels, cons
                                              std::vector<Line> lines) {
   Obstacles obstacles{std::move(taken), std::move(lines)};
   std::vector<std::optional<Box>> boxes;
-  for (const Label& label : labels) boxes.push_back(take_room(label, page, obstacles));
+  for (const Label& label : labels) {
+    const std::optional<Box> clear = take_room(label, labels, page, obstacles);
+    boxes.push_back(clear ? clear : take_room(label, {}, page, obstacles));
+  }
   return boxes;
 }
 

@@ -89,17 +89,6 @@ std::string bunny_note(const model::Cluster& cluster) {
   return limit && geodns::why_no_file(cluster, "bunny").empty() ? limit->what + "." : "";
 }
 
-/// Says so if the files for DNS leave the first region out.
-std::string unpublished(const model::Topology& topology, const AnswersTo& asked) {
-  const auto has_ipv4 = [](const geodns::Entrance& each) {
-    return !std::ranges::all_of(each.addresses, docker::is_ipv6);
-  };
-  const geodns::Entrance& first = asked.entrances.regions[asked.order.choices.front().entrance];
-  if (has_ipv4(first) || std::ranges::none_of(asked.entrances.regions, has_ipv4)) return "";
-  return fmt::format(" {} has no IPv4 address, so the files for DNS leave it out and give the next region.",
-                     topology.places[first.region].id);
-}
-
 }  // namespace
 
 Terminal answers_text(const model::Cluster& cluster, const AnswersTo& asked) {
@@ -142,7 +131,9 @@ Terminal answers_text(const model::Cluster& cluster, const AnswersTo& asked) {
                                   cluster.dns->ttl, cluster.dns->failover_s);
   notes += slower_providers(cluster);
   if (const std::string bunny = bunny_note(cluster); !bunny.empty()) notes += " But " + bunny;
-  notes += unpublished(topology, asked);
+  for (const std::string& clause :
+       geodns::left_out_words(topology, {.regions = {}, .without_location = {}, .unlisted = asked.entrances.unlisted}))
+    notes += fmt::format(" {}, so it is in no record.", clause);
   if (!asked.network.empty())
     notes += fmt::format(
         " [dns].overrides names {}: first the regions stated there, then those nearest to the first of them.",

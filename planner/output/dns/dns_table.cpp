@@ -86,9 +86,8 @@ Csv emit_dns_csv(const report::Report& report) {
 
 std::string missing_dns(const model::Cluster& cluster) {
   if (!cluster.dns) return "the spec has no [dns]";
-  const failure::Failure nothing = failure::read_failure(cluster.topology, {}).failure;
-  if (geodns::find_entrances(cluster.topology, nothing).regions.empty())
-    return "no region with a location has a load balancer";
+  if (geodns::find_entrances(cluster).regions.empty())
+    return "no region with a location has a load balancer that answers";
   return {};
 }
 

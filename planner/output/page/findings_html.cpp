@@ -1,7 +1,9 @@
 // Prints the findings as collapsed HTML sections, grouped by rule.
 #include <algorithm>
+#include <functional>
 #include <map>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/output/page/page_parts.hpp"
 #include "planner/output/report/story/input_words.hpp"
 #include "planner/rules/joined_findings.hpp"
@@ -29,6 +31,18 @@ std::vector<FindingGroup> grouped(const std::vector<text::Finding>& findings) {
   return groups;
 }
 
+/// Counts the entries of the list: "1 error, 2 info".
+std::string count_words(const std::vector<FindingGroup>& groups) {
+  std::map<text::Severity, int, std::greater<>> counts;
+  for (const FindingGroup& group : groups) ++counts[group.front()->severity];
+  std::vector<std::string> parts;
+  parts.reserve(counts.size());
+  for (const auto& [severity, count] : counts)
+    parts.push_back(severity == text::Severity::info ? fmt::format("{} info", count)
+                                                     : text::counted(count, name_of(severity)));
+  return fmt::to_string(fmt::join(parts, ", "));
+}
+
 Xml fix_html(const std::string& help) {
   return help.empty() ? Xml() : Xml("<p><b>Fix:</b> {}</p>", sentence_html(rules::in_one_line(help)));
 }
@@ -54,9 +68,9 @@ Xml group_html(const FindingGroup& group) {
 
 Xml findings_html(const std::vector<text::Finding>& findings) {
   if (findings.empty()) return {};
-  Xml html("<section class=\"findings\">\n<details><summary><h2>Findings: {}</h2></summary>\n",
-           report::count_findings(findings));
-  for (const FindingGroup& group : grouped(findings)) html += group_html(group);
+  const std::vector<FindingGroup> groups = grouped(findings);
+  Xml html("<section class=\"findings\">\n<details><summary><h2>Findings: {}</h2></summary>\n", count_words(groups));
+  for (const FindingGroup& group : groups) html += group_html(group);
   return html + "</details>\n</section>\n";
 }
 

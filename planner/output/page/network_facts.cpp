@@ -73,9 +73,8 @@ void add_regions(const model::Cluster& cluster, const Holders& holders, Json& js
 
 /// Clients that get the same regions in the same order are one entry.
 Json dns_facts(const model::Cluster& cluster, const geodns::DecisionTable& table, const Holders& holders) {
-  const model::Topology& topology = cluster.topology;
   std::map<model::PlaceIndex, std::vector<int>> balancers;
-  for (const geodns::Balancer& each : geodns::reached_by_clients(topology, geodns::answering_balancers(cluster)))
+  for (const geodns::Balancer& each : geodns::serving_balancers(cluster))
     balancers[each.region].push_back(holders.of(each.node, each.pool, each.place));
   std::map<std::vector<std::size_t>, double> users;
   for (const geodns::Clients& clients : geodns::clients_of(cluster, table)) {

@@ -15,6 +15,7 @@
 #include "embedded/show_failure.js.hpp"
 #include "embedded/word_failure.js.hpp"
 #include "embedded/word_parts.js.hpp"
+#include "embedded/word_promise.js.hpp"
 #include "planner/base/text/sha256.hpp"
 #include "planner/output/diagram/diagram_cards.hpp"
 #include "planner/output/diagram/part_graph_svg.hpp"
@@ -33,7 +34,7 @@ constexpr int kRegionsAboveMap = 4;  // The tiles of more regions would push the
 Xml page_script() {
   return Xml(embedded::judge_network_js) + embedded::judge_loss_js + embedded::judge_sides_js +
          embedded::judge_part_js + embedded::judge_users_js + embedded::judge_data_js + embedded::judge_failure_js +
-         embedded::word_parts_js + embedded::word_failure_js + embedded::show_failure_js;
+         embedded::word_parts_js + embedded::word_failure_js + embedded::word_promise_js + embedded::show_failure_js;
 }
 
 /// The policy allows this style sheet and this script, and nothing else: no request, and no code in a name.

@@ -64,6 +64,8 @@ JsonText script_facts(const rules::Facts& facts, const std::vector<Suggestion>& 
 /// script_facts builds.
 void add_network_facts(const rules::Facts& facts, Json& json);
 
+/// Adds the goals that each single loss breaks, and the conditions of the verdict.
+void add_promise_facts(const rules::Facts& facts, Json& json);
 /// Returns what the script needs to know about the data of a part, or null if it has none.
 Json data_facts(const rules::Facts& facts, const application::Part& part);
 

@@ -97,6 +97,10 @@
  *   application/state_words.hpp.
  * @property {number} restartSeconds
  * @property {number} newLeaderSeconds
+ * @property {Record<string, string[]>} missedGoals Has the goals that the loss of one domain or node breaks.
+ * @property {string[]} otherGoals A failure can break these goals while every part works.
+ * @property {Condition[]} conditions
+ * @property {string[]} heartbeats The index is the number of lost managers.
  * @property {string} heartbeatNote The note is empty if the heartbeat is known to be the default.
  * @property {number} failoverSeconds The time is 0 without DNS.
  * @property {boolean} decentralized
@@ -187,6 +191,14 @@
  * @property {(string | null)[]} dataLost Says how much data of each part is gone if the failure lasts.
  * @property {EdgeAfter[]} edges
  * @property {Shares | null} shares
+ * @property {Clients} clients
+ * @property {{nodes: number, up: boolean}[]} balancers Includes those of the edges.
+ *
+ * @typedef {object} Condition
+ * @property {number} part The number is -1 for the whole application.
+ * @property {string} clause Its last {} stands for `things`.
+ * @property {string[]} things
+ * @property {boolean} always The condition also holds for a loss that leaves its part alone.
  *
  * @typedef {object} Row
  * @property {string} id

@@ -189,6 +189,7 @@ JsonText script_facts(const rules::Facts& facts, const std::vector<Suggestion>& 
   }
   for (const Suggestion& suggestion : suggestions) json["suggestions"].push_back(suggestion_facts(suggestion));
   add_network_facts(facts, json);
+  add_promise_facts(facts, json);
   return json_text(json, -1);
 }
 

@@ -1,6 +1,6 @@
 // Stores the chosen failure in the page's URL, and shows its result. Names enter the page only as text.
 /* global hostsOf, judgeFailure, judgeSuggestion, neighbours, managersRow, rowsOf, headlineOf, shareWords, listed,
-   countWords, simulateCommand, boxOf, unneededWords, warningsOf */
+   countWords, simulateCommand, boxOf, unneededWords, warningsOf, promiseOf */
 
 /** @type {(selector: string) => HTMLElement[]} */
 const all = (selector) => Array.from(document.querySelectorAll(selector));
@@ -222,12 +222,14 @@ function showVerdict(judged, rows, failed) {
   all("#try")[0].classList.toggle("idle", idle);
   all("#try")[0].classList.toggle("tried", failed.length > 0);
   if (idle && headline.fate === "works") Object.assign(headline, { fate: "idle", words: "No failure is chosen yet." });
-  verdict.dataset.worst = headline.fate;
+  const promise = promiseOf(embedded, judged, failed);
+  verdict.dataset.worst = promise.missesGoal && headline.fate !== "stops" ? "may-stop" : headline.fate;
   const nothing = allHosts.some((host) => host.down) ? "As the Swarm is now" : "Nothing is down";
   const down = failed.length === 0 ? nothing : `${listed(failed)} ${failed.length === 1 ? "is" : "are"} down`;
   const facts = [`${down}${split ? ", and the network is partitioned" : ""}.`, managers && rows[0].detail];
   verdict.replaceChildren(
     element("p", { class: "headline", "data-fate": headline.fate }, headline.words),
+    ...promise.sentences.map((words) => element("p", { class: "promise" }, words)),
     element("p", {}, [...facts, unneededWords(embedded, judged)].filter(Boolean).join(" ")),
   );
 }
@@ -265,15 +267,25 @@ function show() {
   markPlaces(judged);
   markLines(judged);
   markGraph(judged);
+  fitBanner();
 }
 
+/** A banner that would cover half of the window scrolls with the page. */
+function fitBanner() {
+  const [board, banner] = [all(".board")[0], all(".banner")[0]];
+  const isTall = banner.offsetHeight > innerHeight / 2;
+  banner.classList.toggle("tall", isTall);
+  board.style.setProperty("--banner", `${isTall ? 0 : banner.offsetHeight}px`);
+}
 /** @type {(event: Event) => void} */
 function toggle(event) {
   const clicked = event.target instanceof Element && event.target.closest("[data-ref], .map [data-place]");
   if (!clicked) return;
   const name = clicked.getAttribute("data-ref") || placeNames[Number(clicked.getAttribute("data-place"))];
   const { failed, layout } = chosen;
+  const top = clicked.getBoundingClientRect().top;
   go(failed.includes(name) ? failed.filter((each) => each !== name) : [...failed, name], layout);
+  scrollBy(0, clicked.getBoundingClientRect().top - top); // A longer verdict must not move the tile under the pointer.
 }
 
 findTargets();
@@ -287,6 +299,7 @@ addEventListener("keydown", (event) => {
 for (const input of document.querySelectorAll("input")) {
   input.addEventListener("change", () => go(chosen.failed, input.value));
 }
+addEventListener("resize", fitBanner);
 addEventListener("hashchange", () => {
   chosen = readAddress();
   show();

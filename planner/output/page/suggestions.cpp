@@ -51,10 +51,14 @@ std::vector<Suggestion> suggestions_of(const rules::Facts& facts) {
          text::upper(change.substr(0, 1)) + change.substr(1) + (gain.empty() ? "." : "; " + gain + "."),
          target.size.needs, managers_in(cluster.topology, bucketed, target.counts)});
   };
-  add("Suggested", advice->best);
-  if (advice->with_new_site)
-    add(distribution::has_no_places(cluster.topology) ? "Suggested, with more machines" : "Suggested, with a new site",
-        *advice->with_new_site);
+  const std::string more = distribution::has_no_places(cluster.topology) ? "more machines" : "a new site";
+  if (distribution::recommends_new_site(advised)) {  // The first one is always that of "What to change".
+    add("Suggested", *advice->with_new_site);
+    add("The best without " + more, advice->best);
+  } else {
+    add("Suggested", advice->best);
+    if (advice->with_new_site) add("With " + more, *advice->with_new_site);
+  }
   return suggestions;
 }
 

@@ -103,19 +103,28 @@ function detailOf(facts, { part, state, cause, left, best, seconds, through, edg
   return `${count}${side}, and ${part.needs} ${isOrAre(part.needs)} needed.`;
 }
 
+/** @type {(facts: Facts, judged: Judged) => string} The ingress needs no edge, but clients use them too. */
+function balancersWithEdges(facts, { balancers }) {
+  const all = balancers.reduce((sum, each) => sum + each.nodes, 0);
+  const up = balancers.reduce((sum, each) => sum + (each.up ? each.nodes : 0), 0);
+  const delay = up < all && facts.dns ? ` DNS leaves out the others within ${Math.ceil(facts.failoverSeconds)} s.` : "";
+  return `${leftWords(up, all, "load balancer")}.${delay}`;
+}
+
 /** @type {(facts: Facts, judged: Judged) => Row[]} Returns rows for the required and the optional parts. */
 function partRows(facts, judged) {
   return judged.outcomes.flatMap((outcome, number) => {
     const { part, state, cutOff } = outcome;
     if (part.kind === "swarm" || part.member || !(part.required || part.optional)) return [];
     const apart = cutOff && { may_stop: "may be cut off", stops: "cut off" }[state];
+    const hasEdges = part.kind === "entry" && state === "works" && judged.edges.length > 0 && judged.balancers.length > 0;
     const row = {
       id: `${part.kind}:${part.id}`,
       name: { entry: "Ingress", database: "Database", storage: "Storage" }[part.kind] || part.id,
       fate: state.replace("_", "-"),
       optional: !part.required,
       words: apart || fateWords(facts, state),
-      detail: detailOf(facts, outcome),
+      detail: hasEdges ? balancersWithEdges(facts, judged) : detailOf(facts, outcome),
     };
     const blocked = fateOf(judged, number);
     if (blocked === row.fate) return row;

@@ -98,8 +98,6 @@ These things differ from a Compose file:
 | relative paths | begin at the spec that has them | begin at the first Compose file |
 | `$` | is text, unless the spec has [`variables = "deploy"`](scripts.md#variables) | starts a variable |
 | `replicas` without a Swarm | has no effect, unless it stands under `deploy` | starts that many containers on each host |
-| `restart` without a Swarm | is `unless-stopped` by default | is `no` by default |
-
 `global = true` and `where` choose among the workers, unless `on` names other roles. `mode = "global"`, and `constraints` that name a role,
 a node or a label, choose among all nodes, as they do in Compose.
 

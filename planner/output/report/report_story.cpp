@@ -23,6 +23,7 @@
 #include "planner/output/report/verdict/verdict_limits.hpp"
 #include "planner/output/report/verdict/verdict_sections.hpp"
 #include "planner/rules/wording/down_together.hpp"
+#include "planner/rules/wording/placement_fix.hpp"
 
 namespace planner::report {
 namespace {
@@ -45,18 +46,10 @@ std::vector<Section> no_managers_sections(const rules::Facts& facts) {
                   "THE QUORUM WAS NOT CHECKED:", "", 0});
     return {std::move(section)};
   }
-  std::vector<std::string> zones;
-  for (const model::Place& place : cluster.topology.places)
-    if (place.level == model::Level::zone && !place.edge && zones.size() < 3) zones.push_back(place.id);
-  const std::string fix =
-      zones.size() == 3
-          ? fmt::format("Add one manager in each of {}. Then the Swarm survives the loss of any one zone.",
-                        text::join(zones, " and "))
-          : "Add three managers. If they are in three zones, the Swarm survives the loss of any one zone.";
   return {{"",
            {Paragraph{"nothing can be started, scaled or deployed.", "NO MANAGERS, SO NO SWARM:", "", 0}},
            Purpose::verdict},
-          {"What to change", {plain(fix)}, Purpose::changes}};
+          {"What to change", {plain(as_sentence(rules::managers_fix(facts)))}, Purpose::changes}};
 }
 
 Section figures_section(const rules::Facts& facts) {
@@ -123,7 +116,8 @@ void put_outage_first(const Outage& outage, std::vector<Section>& sections) {
   sections.insert(sections.begin(), outage.sections.begin(), outage.sections.end() - 1);
 }
 
-std::vector<Section> long_sections(const Report& report, const ReportContext& survey, const std::optional<Outage>& outage) {
+std::vector<Section> long_sections(const Report& report, const ReportContext& survey,
+                                   const std::optional<Outage>& outage) {
   const rules::Facts& facts = report.facts;
   const bool details = survey.length == Length::details;
   std::vector<Section> sections = main_sections(report, survey);
@@ -150,7 +144,8 @@ std::vector<Section> long_sections(const Report& report, const ReportContext& su
   return sections;
 }
 
-std::vector<Section> screen_sections(const Report& report, const ReportContext& survey, const std::optional<Outage>& outage) {
+std::vector<Section> screen_sections(const Report& report, const ReportContext& survey,
+                                     const std::optional<Outage>& outage) {
   if (outage) {
     std::vector<Section> sections = outage->sections;
     sections.insert(sections.begin(), unread_section(report.facts, Length::screen));

@@ -3,7 +3,8 @@
 // Published ports: the routing mesh listens on every node of the Swarm, but clients need the load balancers only, so
 // only these accept them from everywhere, and the other nodes from load balancers. Where a plan has no load balancers,
 // or a managed one whose addresses nobody knows, every node accepts them. A port in mode `host` is open to everyone on
-// the nodes where a task of the service may run.
+// the nodes where a task of the service may run. The data port of a known product is open only to the nodes of the
+// Swarm, unless its address is 0.0.0.0.
 #include "planner/output/scripts/firewall_flows.hpp"
 
 #include <fmt/format.h>
@@ -13,6 +14,7 @@
 #include <optional>
 
 #include "planner/analysis/geodns/dns_zone.hpp"
+#include "planner/base/catalogue/data_ports.hpp"
 #include "planner/base/docker/address.hpp"
 #include "planner/base/docker/swarm_defaults.hpp"
 #include "planner/base/text/wording.hpp"
@@ -81,10 +83,14 @@ void add_services(std::vector<Flow>& flows, const model::Cluster& cluster, const
   const bool swarm = cluster.control == model::Control::centralized;
   const bool balanced = clients_use_load_balancers(cluster.topology);
   const stackfile::SwarmNodes nodes = stackfile::swarm_nodes(cluster.topology);
-  Published clients, forwarded, on_tasks;
+  Published clients, forwarded, on_tasks, inside;
   for (const model::Service& each : stack.services)
     for (const model::PortMapping& port : each.ports) {
       if (!port.is_fixed()) continue;
+      if (catalogue::is_private_port(each, port)) {
+        if (swarm) inside[{*port.protocol, kAllRoles}].push_back(*port.published);
+        continue;
+      }
       if (swarm && port.mode == "host") {
         const model::Service& declared = stackfile::declared_service(cluster, each);
         on_tasks[{*port.protocol, roles_of_tasks(cluster.topology, declared, nodes)}].push_back(*port.published);
@@ -97,6 +103,7 @@ void add_services(std::vector<Flow>& flows, const model::Cluster& cluster, const
   add_published(flows, clients, Origin::anyone, "published ports, for clients");
   add_published(flows, forwarded, Origin::loadbalancers, "published ports: forwarded requests and health checks");
   add_published(flows, on_tasks, Origin::anyone, "ports in mode host, where a task may run");
+  add_published(flows, inside, Origin::swarm, "data ports, for the nodes");
 }
 
 /// Answers that are too long for one packet come by TCP.

@@ -6,6 +6,7 @@
 
 #include "planner/base/toml_text/print_toml.hpp"
 #include "planner/input/systems/plain_replicas.hpp"
+#include "planner/input/systems/traps.hpp"
 #include "planner/rules/quorum_members.hpp"
 
 namespace planner::rules {
@@ -58,6 +59,12 @@ std::string split_service_of(const stackfile::StackFile& stack, const model::Ser
       if (service.name.starts_with(*alias + "-") && std::ranges::any_of(stack.services, is_other_part)) return *alias;
     }
   return "";
+}
+
+bool runs_separate_databases(const stackfile::StackFile& stack, const model::Service& service) {
+  return systems::is_database_without_replication(service) &&
+         (service.is_global() || (service.count() > 1 && !service.replicas.is_assumed()) ||
+          !split_service_of(stack, service).empty());
 }
 
 std::string node_for_pin(const FileAndLayout& in, const model::Service& service, const capacity::StackRoom& room) {

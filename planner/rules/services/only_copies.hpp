@@ -33,6 +33,9 @@ bool is_seen_to_spread(const model::Service& service, const capacity::StackRoom*
 /// Returns the name of the service that a plan has split into this part and those of other zones, or an empty string.
 std::string split_service_of(const stackfile::StackFile& stack, const model::Service& service);
 
+/// Returns true if the service certainly has several tasks, each of which is a database that replicates nothing.
+bool runs_separate_databases(const stackfile::StackFile& stack, const model::Service& service);
+
 /// Returns the node of the running task, or else one that may run the service, preferably a worker.
 std::string node_for_pin(const FileAndLayout& in, const model::Service& service, const capacity::StackRoom& room);
 
@@ -41,6 +44,8 @@ struct AdvisedLine {
   std::string_view keys;  // "deploy.placement.constraints"
   std::string in_file, in_spec;
 };
+
+inline const AdvisedLine kDisposableLine{"deploy.labels", "swarmplan.data: disposable", "data = \"disposable\""};
 
 /// Returns "write this under services.db.volumes:" and the line, in the language of the file that the user edits.
 std::string line_to_write(const stackfile::StackFile& stack, const model::Service& service, const AdvisedLine& line);

@@ -40,11 +40,7 @@ class RouterNeeds {
     const std::string& rule = *router.option("rule");
     if (rule.empty() || served_.contains(rule)) return false;
     if (is_traefik_) return redirects(router) && text::lower_case(rule).find("host(") != std::string::npos;
-    // Traefik asks a login service by its address, and not through one of its routers.
-    const bool is_login = std::ranges::any_of(service_.labels, [](const model::Pair& label) {
-      return text::lower_case(*label.name).ends_with(".forwardauth.address");
-    });
-    return service_.ports.empty() && (served_.empty() || !(redirects(router) || is_login));
+    return service_.ports.empty() && served_.empty();
   }
 
  private:

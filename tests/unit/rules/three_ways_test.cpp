@@ -86,9 +86,9 @@ std::vector<std::string> with_each_default(std::string_view file) {
 }
 
 std::vector<text::Finding> lint_alone(const std::string& file, Files example) {
-  return lint::lint({{"stack.yml", file}}, {.order = {"stack.yml"}, .practice = true, .today = "2026-12-31"},
-                    input_files_of(example))
-      .findings;
+  model::InputFiles inputs = input_files_of(example);
+  inputs.today = "2026-12-31";
+  return lint::lint({{"stack.yml", file}}, {.order = {"stack.yml"}, .practice = true}, inputs).findings;
 }
 
 Verdict verdict_of(const std::vector<text::Finding>& findings, std::string_view rule) {

@@ -212,7 +212,8 @@ std::string allowance_of(const Simulated& simulated, const std::vector<std::stri
   const failure::Maintenance& most = *simulated.maintenance;
   const failure::LargestStop& best = best_of(simulated);
   if (best.at_most == 0 && simulated.simulation.quorum && !simulated.simulation.quorum->kept)
-    return "The quorum is lost already: first start managers.";
+    return simulated.stop ? "That leaves the managers without a quorum, so nothing more may be stopped."
+                          : "The quorum is lost already: first start managers.";
   if (best.at_most == 0)
     return fmt::format("Stopping {} {} would {}.", simulated.stop ? "one more" : "any", most.level,
                        why_none(simulated));

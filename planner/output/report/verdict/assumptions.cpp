@@ -8,6 +8,8 @@
 #include <set>
 #include <tuple>
 
+#include "planner/analysis/application/idle_managers.hpp"
+#include "planner/base/catalogue/served_product.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/systems/known_systems.hpp"
@@ -156,6 +158,22 @@ std::string reconnect_words(const model::Cluster& cluster, const application::Ap
                : " To test yours, cause a failover yourself: `swarmplan rehearse` covers only those in a Swarm.");
 }
 
+/// nginx resolves a name once, unless it is told otherwise. With dnsrr, that name has the addresses of the tasks.
+std::string nginx_clause(const model::Cluster& cluster) {
+  const auto is_nginx = [](const model::Service& each) {
+    const catalogue::Product* product = catalogue::product_served(each);
+    return product != nullptr && (product->id == "nginx" || product->id == "openresty");
+  };
+  std::vector<std::string> names;
+  for (std::size_t i = 0; i < cluster.roles.size(); ++i)
+    if (const model::Service& each = cluster.services[i];
+        each.endpoint_mode == "dnsrr" && !cluster.roles[i].store && !is_nginx(each))
+      names.push_back(each.name);
+  if (names.empty() || std::ranges::none_of(cluster.services, is_nginx)) return "";
+  return fmt::format("nginx uses `resolver` to find new tasks of {}, whose addresses change with dnsrr",
+                     any_of_names(names, " and "));
+}
+
 }  // namespace
 
 std::string assumed_words(const model::Cluster& cluster, const application::Part& part) {
@@ -219,6 +237,8 @@ Section assumed_section(const model::Cluster& cluster, const application::Applic
   if (!cluster.compose.empty() && planned != nullptr && std::ranges::any_of(planned->services, gets_spread))
     sentences.emplace_back(
         "You deploy the output of `swarmplan stack`, which adds a placement preference to services that have none.");
+  if (application::has_idle_managers(cluster)) sentences.push_back(application::idle_managers_sentence());
+  if (const std::string clause = nginx_clause(cluster); !clause.empty()) sentences.push_back(clause + ".");
   std::ranges::move(assumed_storage(application), std::back_inserter(sentences));
   if (cluster.live && lacks_values(cluster) && !unneeded_words(cluster, application).empty())
     sentences.emplace_back(
@@ -251,6 +271,7 @@ std::vector<Block> assumed_in_short(const rules::Facts& facts) {
   };
   if (!cluster.has_layout() && std::ranges::any_of(cluster.services, needs_managers))
     clauses.emplace_back("at least three managers run tasks");
+  clauses.push_back(nginx_clause(cluster));
   std::erase(clauses, "");
   std::vector<std::string> sentences;
   if (!clauses.empty()) sentences.push_back(fmt::format("{}.", fmt::join(clauses, "; ")));

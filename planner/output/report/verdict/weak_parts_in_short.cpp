@@ -23,6 +23,7 @@ enum class StopReason : std::uint8_t {
   no_volume,
   waits,
   own_data,
+  no_worker,
   no_other_node,
   no_known_node,
   only_named,
@@ -41,6 +42,7 @@ StopReason stop_reason_of(const ReportContext& context, const Weakness& weak) {
   if (cause == Cause::data && part.service.pinned && part.service.data.reach == stackfile::DataReach::node)
     return StopReason::waits;
   if (cause != Cause::pinned || part.service.data.exclusive_volume) return StopReason::other;
+  if (part.service.on_workers) return StopReason::no_worker;
   return guesses_labels(context, weak) ? StopReason::no_known_node : StopReason::no_other_node;
 }
 
@@ -70,6 +72,7 @@ std::string stop_reason_sentence(StopReason reason, const WeakParts& parts) {
       return names + (one ? " is pinned to the node that has its data, and stops with that node."
                           : " are pinned to the nodes that have their data, and stop with those nodes.");
     case StopReason::own_data: return fmt::format("Each task of {} has data that the other tasks lack.", names);
+    case StopReason::no_worker: return fmt::format("No worker is left for {}, and the managers run no tasks.", names);
     case StopReason::no_other_node: return fmt::format("No node that is left meets the constraints of {}.", names);
     case StopReason::no_known_node:
       return names + (one ? " stops if no other node meets its constraints."

@@ -87,7 +87,10 @@ text::Finding unless_env_file(text::Finding finding) {
 /// The owner wants a folder in memory to start empty.
 bool has_data_in_memory(const model::Service& service, const stackfile::DataFolder& folder,
                         const yaml::YamlValue& written) {
-  const auto covers = [&](const std::string& path) { return catalogue::lies_under(folder.path, path); };
+  const auto covers = [&](const std::string& entry) {  // A custom image may have the folder of any release.
+    const std::string path = entry.substr(0, entry.find(':'));
+    return path.starts_with('/') && (catalogue::lies_under(folder.path, path) || stackfile::is_folder_of_store(path));
+  };
   const auto is_in_memory = [&](const model::Mount& mount) { return mount.type == "tmpfs" && covers(*mount.target); };
   const yaml::YamlValue* paths = written.get("tmpfs");
   return std::ranges::any_of(service.volumes, is_in_memory) ||

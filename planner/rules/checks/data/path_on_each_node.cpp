@@ -135,19 +135,20 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
       const bool has_no_data = is_only_read(mount) || states_no_data_stays(in, service);
       if (kind == Kind::with_data && has_no_data) kind = Kind::needed;
       if (stays && kind == Kind::relative && !may_deploy_there(service, in.layout)) kind = Kind::relative_pinned;
-      if (stays && kind == Kind::needed && has_no_data && may_be_member(service, in.layout)) kind = Kind::needed_by_member;
+      if (stays && kind == Kind::needed && has_no_data && may_be_member(service, in.layout))
+        kind = Kind::needed_by_member;
       if (!kind || (stays && (kind == Kind::relative || kind == Kind::with_data || kind == Kind::needed))) continue;
       paths[*kind].push_back(text::shortened(source));
       first.try_emplace(*kind, mount.where);
-      if (reach <= stackfile::DataReach::all || has_no_data)
-        without_data[*kind].push_back(text::shortened(source));
+      if (reach <= stackfile::DataReach::all || has_no_data) without_data[*kind].push_back(text::shortened(source));
     }
     for (const auto& [kind, where] : first) {
       findings.push_back(word(service, in, kind, paths[kind]));
       findings.back().where = where;
       findings.back().place = service.name;
       static constexpr std::array<std::string_view, 1> kStopsStack{"volume-left-behind"};
-      if (kind == Kind::with_data && room != nullptr && !catalogue::database_served(service).empty())
+      const auto is_local = [&](const model::Mount& mount) { return places.has_local_data(service, mount); };
+      if (kind == Kind::with_data && room != nullptr && std::ranges::any_of(service.volumes, is_local))
         findings.back().same_as = kStopsStack;
       findings.back().bearing = bearing_of(service, kind, without_data[kind]);
     }

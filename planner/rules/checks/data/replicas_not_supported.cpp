@@ -57,7 +57,7 @@ std::optional<text::Finding> finding_on_sqlite(const ServiceInFile& in) {
   if (is_certain && is_seen_to_spread(service, in.room, in.layout) &&
       stackfile::stated_reach(service) != stackfile::DataReach::none) {
     finding.severity = text::Severity::error;
-    finding.settings = {{"", service.name, "", text::HarmfulSetting::When::spread}};
+    finding.settings = {{"", service.name, "", text::HarmfulSetting::When::split}};
   }
   return finding;
 }

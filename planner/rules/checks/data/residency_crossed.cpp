@@ -5,6 +5,7 @@
 
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
+#include "planner/rules/services/harmful_setting.hpp"
 
 namespace planner::rules::residency_crossed {
 namespace {
@@ -135,11 +136,20 @@ text::Finding finding_of(const Facts& facts, const Crossing& crossing) {
   }
 }
 
+std::vector<text::HarmfulSetting> settings_of(const model::Cluster& cluster, const Crossing& crossing) {
+  const auto service = std::ranges::find(cluster.services, crossing.what, &model::Service::declared_name);
+  if (service == cluster.services.end()) return new_services_of(cluster);
+  return {setting_of(cluster, *service, crossing.sent ? "logging" : "deploy.placement.constraints")};
+}
+
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
-  for (const Crossing& crossing : facts.crossings)
-    if (crossing.holder != Crossing::Holder::nothing || !facts.cluster.services_unread)
-      findings.push_back(finding_of(facts, crossing));
+  for (const Crossing& crossing : facts.crossings) {
+    const bool has_data = crossing.holder != Crossing::Holder::nothing;
+    if (!has_data && facts.cluster.services_unread) continue;
+    text::Finding& finding = findings.emplace_back(finding_of(facts, crossing));
+    if (has_data && finding.severity == text::Severity::error) finding.settings = settings_of(facts.cluster, crossing);
+  }
   return findings;
 }
 
@@ -151,6 +161,7 @@ extern const Rule rule{
     .name = "residency-crossed",
     .severity = text::Severity::error,
     .harm = model::Harm::none,
+    .stops_stack = true,
     .on_all_stacks = true,
     .page = page,
     .check = check,

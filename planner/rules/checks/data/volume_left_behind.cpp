@@ -1,4 +1,4 @@
-// Local volumes of services whose tasks may move to another node.
+// Local data of services whose tasks may run on several nodes.
 #include <fmt/format.h>
 
 #include <map>
@@ -9,10 +9,12 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/data_folder.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
+#include "planner/input/systems/known_systems.hpp"
 #include "planner/input/systems/traps.hpp"
 #include "planner/rules/file_on_layout.hpp"
 #include "planner/rules/quorum_members.hpp"
 #include "planner/rules/rule.hpp"
+#include "planner/rules/services/local_data.hpp"
 #include "planner/rules/services/only_copies.hpp"
 #include "planner/rules/services/service_constraints.hpp"
 
@@ -34,14 +36,12 @@ bool stays_near(const FileAndLayout& in, std::size_t service, stackfile::DataRea
 /// The volumes that the file defines, and whether each is external.
 using DefinedVolumes = std::map<std::string_view, bool>;
 
-/// Paths are left to path-on-each-node. An external volume may be network storage, so it counts only for a database.
+/// Paths are left to path-on-each-node. An external volume may be network storage, so it counts only where it has the
+/// data of a known product.
 void check_service(const FileAndLayout& in, std::size_t index, const stackfile::DataPlaces& places,
                    const DefinedVolumes& defined, std::vector<text::Finding>& findings) {
   const model::Service& service = in.stack.services[index];
   const model::Cluster& layout = in.layout;
-  const bool is_database = !catalogue::database_served(service).empty();
-  // Managers are few, and often one. For a database, the risk is too large all the same.
-  const bool is_hint = !is_database && held_to_role(service, "manager") != nullptr;
   std::vector<std::string> volumes;
   bool external = false;
   text::SourceRange first;
@@ -50,7 +50,7 @@ void check_service(const FileAndLayout& in, std::size_t index, const stackfile::
     const stackfile::MountData data = places.of(service, mount);
     if (data.reach <= stackfile::DataReach::unknown || !data.path.empty()) continue;
     const auto volume = defined.find(*mount.source);
-    if (volume == defined.end() || (volume->second && !is_database)) continue;
+    if (volume == defined.end() || (volume->second && !places.has_local_data(service, mount))) continue;
     const stackfile::DataReach stated = stackfile::stated_reach(service).value_or(data.reach);
     if (stays_near(in, index, stated)) continue;
     if (volumes.empty()) first = mount.where;
@@ -70,6 +70,8 @@ void check_service(const FileAndLayout& in, std::size_t index, const stackfile::
          .place = service.name,
          .help = fmt::format("add a constraint on the {0} that has the data (node.labels.{0} == NAME)", level)});
   }
+  // Managers are few, and often one. For data that must last, the risk is too large all the same.
+  const bool is_hint = held_to_role(service, "manager") != nullptr && !places.shown_by(service).must_last;
   findings.push_back(
       {.severity = is_hint ? text::Severity::info : text::Severity::warning,
        .message = {fmt::format("services.{} has the {} {}{}", service.name,
@@ -81,80 +83,92 @@ void check_service(const FileAndLayout& in, std::size_t index, const stackfile::
        .help = keep_with_data(service, layout)});
 }
 
-/// Returns the volume or folder in which a known store has its data, if only its own node reaches that.
-const model::Mount* local_data_of_store(const model::Service& service, const stackfile::DataPlaces& places) {
-  const catalogue::Product* product = catalogue::product_served(service);
-  if (product == nullptr || !product->is_store()) return nullptr;
-  const std::string folder = stackfile::data_folder_of(service).path;
-  const model::Mount* found = nullptr;
-  for (const model::Mount& mount : service.volumes) {
-    const stackfile::MountData data = places.of(service, mount);
-    const stackfile::DataReach reach = data.reach;
-    if (reach == stackfile::DataReach::none || mount.source->empty() || stackfile::is_beside_database(mount)) continue;
-    const bool is_known = (*mount.source + data.path).find('$') == std::string::npos;  // The deploy has the value.
-    const bool is_local = is_known && stackfile::stated_reach(service).value_or(reach) == stackfile::DataReach::node;
-    const bool has_folder = catalogue::lies_under(folder, *mount.target);
-    if (has_folder && !is_local) return nullptr;
-    if (is_local && (found == nullptr || has_folder)) found = &mount;
-  }
-  return found;
-}
+bool has_several_tasks(const model::Service& service) { return service.is_global() || service.count() > 1; }
 
-/// Without a layout, only the constraints tell. As in the report, a database needs more than a zone to stay.
-bool stays_by_constraints(const model::Service& service) {
-  return is_pinned(service) &&
-         (catalogue::database_served(service).empty() || !stackfile::asks_only_for_places(service));
-}
-
-text::Finding unpinned_store(const FileAndLayout& in, std::size_t index, const model::Mount& mount,
-                             const stackfile::MountData& data) {
+/// Returns the fix, whose last line is to be pasted if one line is enough.
+std::string fix_for(const FileAndLayout& in, std::size_t index, const LocalData& local) {
   const model::Service& service = in.stack.services[index];
-  text::Finding finding{.message = {fmt::format("services.{} has the data of {} in {}, but may run on several nodes",
-                                                service.name, catalogue::product_served(service)->name, data.name),
-                                    "after the loss of its node, Swarm starts it on another one without that data"},
-                        .where = mount.where,
-                        .place = service.name,
-                        .settings = {{"", service.name, "", text::HarmfulSetting::When::spread}}};
-  if (service.count() > 1) {
-    finding.help = *pin_apart(service, in.layout);
-  } else if (!split_service_of(in.stack, service).empty()) {
-    finding.help = "give one node in each zone a label under [cluster.labels], and add that label to its `where`";
-  } else {
-    const std::string pin = "node.hostname == " + node_for_pin(in, service, in.judged->rooms[index]);
-    const auto volume = std::ranges::find(in.stack.volumes, *mount.source, &stackfile::StackObject::key);
-    const bool may_be_shared = !data.path.empty() || (volume != in.stack.volumes.end() && volume->external);
-    finding.has_lines = true;
-    finding.help = fmt::format(
-        "pin it to one node, {}. {}If it has run before, name the node that has its data. For the pin, {}",
-        or_disposable(in.stack), may_be_shared ? "If every node reaches it, write all in place of disposable. " : "",
-        line_to_write(in.stack, service, {"deploy.placement.constraints", "- " + pin, "where = \"" + pin + "\""}));
-  }
-  return finding;
+  if (local.is_per_task && service.count() > 1) return *pin_apart(service, in.layout);
+  if (local.is_per_task && !split_service_of(in.stack, service).empty())
+    return "give one node in each zone a label under [cluster.labels], and add that label to its `where`";
+  if (!local.is_per_task && looks_like_cache(service, *local.mount))
+    return fmt::format("if it must keep that data, pin it to one node. If you can afford to lose the data, {}",
+                       line_to_write(in.stack, service, kDisposableLine));
+  if (!split_service_of(in.stack, service).empty())
+    return fmt::format("replace per_zone with replicas = 1 and pin it to one node, {}", or_disposable(in.stack));
+  const std::string pin = "node.hostname == " + node_for_pin(in, service, in.judged->rooms[index]);
+  const bool must_be_single =
+      service.count() > 1 && (service.max_per_node.value_or(0) > 0 || systems::must_write_alone(service) ||
+                              std::ranges::any_of(service.ports, &model::PortMapping::is_host));
+  const auto volume = std::ranges::find(in.stack.volumes, *local.mount->source, &stackfile::StackObject::key);
+  std::string others;
+  if (!local.data.path.empty() || (volume != in.stack.volumes.end() && volume->external))
+    others = "If every node reaches it, write all in place of disposable. ";
+  else if (has_several_tasks(service) && !systems::must_write_alone(service))
+    others = "For tasks on several nodes, use storage that all nodes share. ";
+  if (has_several_tasks(service) && systems::is_store(service))
+    others += "If its tasks replicate each other, declare them as a quorum. ";
+  if (local.is_per_task && may_be_member(service, in.layout)) others += "Give each member another node. ";
+  return fmt::format(
+      "{}pin it to one node, {}. {}If it has run before, name the node that has its data. For the pin, {}",
+      must_be_single ? "give it one replica and " : "", or_disposable(in.stack), others,
+      line_to_write(in.stack, service,
+                    {"deploy.placement.constraints", "- " + pin,
+                     fmt::format("{}where = \"{}\"", must_be_single ? "replicas = 1\n" : "", pin)}));
+}
+
+/// Returns the error for data that is certainly lost or divided, if the layout shows that.
+std::optional<text::Finding> certain_loss(const FileAndLayout& in, std::size_t index,
+                                          const stackfile::DataPlaces& places) {
+  using When = text::HarmfulSetting::When;
+  const model::Service& service = in.stack.services[index];
+  if (in.judged == nullptr) return std::nullopt;
+  const std::optional<LocalData> local = local_data_of(service, places, need_of(in.needs, service));
+  if (!local || local->data.reach != stackfile::DataReach::node) return std::nullopt;
+  if (runs_separate_databases(in.stack, service))
+    return std::nullopt;  // database-run-twice stops it, and no pin helps.
+  if (local->is_per_task && service.is_global()) return std::nullopt;
+  const bool is_in_each_zone = !local->is_per_task && !split_service_of(in.stack, service).empty();
+  const bool is_divided = is_in_each_zone || (!local->is_per_task && has_several_tasks(service));
+  const int homes = local->is_per_task && service.max_per_node == 1 ? service.count() : 1;
+  if (!is_in_each_zone && !is_seen_to_spread(service, &in.judged->rooms[index], in.layout, homes)) return std::nullopt;
+  const catalogue::Product* product = catalogue::product_served(service);
+  const std::string data = product != nullptr && stackfile::holds_data_of_product(service, *local->mount)
+                               ? fmt::format("the data of {}", product->name)
+                               : "data";
+  const std::string fix = fix_for(in, index, *local);
+  return text::Finding{
+      .message = {fmt::format("services.{} has {} in {}, but may run on several nodes", service.name, data,
+                              local->data.name),
+                  is_divided ? "each node has its own copy, which lacks what the tasks on the others have written"
+                             : "after the loss of its node, Swarm starts it on another one without that data"},
+      .where = local->mount->where,
+      .place = service.name,
+      .help = fix,
+      .has_lines = fix.find('\n') != std::string::npos,
+      .settings = {is_in_each_zone
+                       ? text::HarmfulSetting{"", service.name, "volumes"}
+                       : text::HarmfulSetting{"", service.name, "", is_divided ? When::split : When::spread}}};
+}
+
+/// Without a layout, only the constraints tell. As in the report, a zone or a region is no pin.
+bool stays_on_its_nodes(const model::Service& service, const capacity::StackRoom* room) {
+  if (room == nullptr || !room->known) return is_pinned(service) && !stackfile::asks_only_for_places(service);
+  return room->nodes <= (service.max_per_node == 1 ? service.count() : 1) && !room->may_grow;
 }
 
 std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
   const stackfile::DataPlaces places = data_places(in);
-  OnlyCopies only_copies(in.stack, in.layout);
   DefinedVolumes defined;
   for (const stackfile::StackObject& volume : in.stack.volumes) defined.emplace(volume.key, volume.external);
   for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
     const model::Service& service = in.stack.services[i];
-    const capacity::StackRoom* room = in.judged == nullptr ? nullptr : &in.judged->rooms[i];
-    const int homes = service.max_per_node == 1 ? service.count() : 1;
-    const bool stays =
-        room != nullptr && room->known ? room->nodes <= homes && !room->may_grow : stays_by_constraints(service);
-    if (service.mode != "replicated" || model::is_run_once(service) || stays || states_no_data_stays(in, service))
-      continue;
-    // The rule database-run-twice stops several servers that do not replicate, and no pin helps them.
-    const bool has_several =
-        (service.count() > 1 && !service.replicas.is_assumed()) || !split_service_of(in.stack, service).empty();
-    const bool runs_twice = has_several && systems::is_database_without_replication(service);
-    const model::Mount* mount = runs_twice ? nullptr : local_data_of_store(service, places);
-    if (mount != nullptr && is_seen_to_spread(service, room, in.layout, homes) &&
-        only_copies.has(service, places.of(service)))
-      findings.push_back(unpinned_store(in, i, *mount, places.of(service, *mount)));
-    else
+    if (service.volumes.empty() || model::is_run_once(service) || states_no_data_stays(in, service)) continue;
+    if (std::optional<text::Finding> error = certain_loss(in, i, places))
+      findings.push_back(std::move(*error));
+    else if (service.mode == "replicated" &&
+             !stays_on_its_nodes(service, in.judged == nullptr ? nullptr : &in.judged->rooms[i]))
       check_service(in, i, places, defined, findings);
   }
   return findings;

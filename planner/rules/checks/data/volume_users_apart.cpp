@@ -22,19 +22,9 @@ namespace {
 /// Says whether two services run on one node. `not_shown` means that the input lacks the nodes or their labels.
 enum class Together : std::uint8_t { always, not_shown, by_chance, never };
 
-/// Counts the nodes that are in both lists, which are in the order of the nodes.
-std::int64_t common_nodes(const std::vector<capacity::RoomRun>& one, const std::vector<capacity::RoomRun>& other) {
-  const auto end_of = [](const capacity::RoomRun& run) { return std::pair(run.pool, run.first.value() + run.count); };
-  std::int64_t count = 0;
-  for (auto a = one.begin(), b = other.begin(); a != one.end() && b != other.end(); ++(end_of(*a) < end_of(*b) ? a : b))
-    if (a->pool == b->pool)
-      count += std::max(0, std::min(end_of(*a), end_of(*b)).second - std::max(a->first, b->first).value());
-  return count;
-}
-
 Together on_nodes(const capacity::StackRoom& user, const capacity::StackRoom& supplier, bool is_on_each) {
   if (user.nodes == 0 || supplier.nodes == 0) return Together::always;  // Other rules report a service without a node.
-  const std::int64_t common = common_nodes(user.runs, supplier.runs);
+  const std::int64_t common = capacity::common_nodes(user.runs, supplier.runs);
   const bool may_grow = user.may_grow || supplier.may_grow;
   if (common == 0 && !may_grow) return Together::never;
   const bool is_on_all = is_on_each || (supplier.nodes == 1 && !may_grow);

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 
 #include "planner/analysis/application/balancer_reach.hpp"
 #include "planner/rules/rule.hpp"
@@ -10,11 +11,13 @@ namespace planner::rules::loadbalancer_unanswered {
 namespace {
 
 text::Finding finding_on_hosts(const model::Cluster& cluster, const model::Hazard& hazard) {
+  static constexpr std::array<std::string_view, 1> kSaysMore{"only-port-dropped"};
   if (hazard.service.empty())
     return {.severity = text::Severity::warning,
             .message = {hazard.why, "the load balancers can serve no request"},
             .where = cluster.services.front().where,
-            .help = hazard.fix};
+            .help = hazard.fix,
+            .same_as = kSaysMore};
   return {.severity = text::Severity::info,
           .message = {hazard.why, "the load balancers do not forward it"},
           .where = std::ranges::find(cluster.services, hazard.service, &model::Service::name)->where,
@@ -46,9 +49,9 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (facts.cluster.dns && entry != nullptr && entry->members.silent > 0)
     findings.push_back({.severity = text::Severity::info,
                         .message = {fmt::format("the application's port in host mode is not open on {} of the load "
-                                                "balancers that DNS lists",
+                                                "balancers",
                                                 entry->members.silent),
-                                    "they always fail its health check, and the report does not count them"},
+                                    "they are in no DNS record, and the report does not count them"},
                         .where = facts.cluster.dns->where,
                         .help = "run the service that has the port on every load balancer"});
   return findings;

@@ -1,10 +1,12 @@
-// Ports that `docker stack deploy` misreads.
+// Ports that a Swarm or a plan would open to more clients than they are meant for, or that Docker misreads.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 #include <string>
 
+#include "planner/base/catalogue/data_ports.hpp"
+#include "planner/base/catalogue/served_product.hpp"
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/docker/short_syntax.hpp"
@@ -12,6 +14,7 @@
 #include "planner/base/docker/variables.hpp"
 #include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/rule.hpp"
+#include "planner/rules/services/exposure.hpp"
 
 namespace planner::rules::port_misread {
 namespace {
@@ -94,13 +97,52 @@ void check_service(const yaml::YamlField& service, std::vector<text::Finding>& f
   }
 }
 
-std::vector<text::Finding> check(const ServiceInFile& in) {
-  std::vector<text::Finding> findings;
-  const yaml::YamlField& service = in.written;
-  check_service(service, findings);
-  return findings;
+/// Returns the line that says that the port may be public, in the language of the file that has the port.
+std::string public_line(const model::PortMapping& port) {
+  const auto text_of = [](const model::Value<int>& number) {
+    return number.has_variable() ? number.written : number ? std::to_string(*number) : "";
+  };
+  if (port.is_host()) return "host_ip: 0.0.0.0";
+  return fmt::format("\"0.0.0.0:{}:{}{}\"", text_of(port.published), text_of(port.target),
+                     port.protocol == "tcp" ? "" : "/" + *port.protocol);
 }
 
+/// Reports the data ports of a known product. Where no address shows the Internet, the deploy asks the running Swarm.
+/// `name` is that of the service in messages, and `setting` has its stack and its key.
+void check_data_ports(const model::Service& service, const std::string& name, text::HarmfulSetting setting,
+                      const model::Cluster& layout, std::vector<text::Finding>& findings) {
+  for (const model::PortMapping& port : service.ports) {
+    const auto is_reported = [&](const text::Finding& each) { return each.where == port.where && each.place == name; };
+    if (!catalogue::is_private_port(service, port) || std::ranges::any_of(findings, is_reported)) continue;
+    const bool is_open = faces_internet(layout.topology);
+    setting.path = std::to_string(*port.target);
+    text::Finding finding = opened_port(
+        {fmt::format("services.{} publishes port {}, at which {} serves its data", name,
+                     port.published.value_or(*port.target), catalogue::product_served(service)->name),
+         is_open ? "anybody on the Internet could connect to it" : "whoever reaches a node can connect to it"},
+        public_line(port), setting);
+    if (port.is_host() && service.as_written) {  // Docker refuses host_ip.
+      finding.help = "remove the port if only other services use it. If your own firewall protects it, allow this rule";
+      finding.has_lines = false;
+    }
+    finding.severity = is_open ? text::Severity::error : text::Severity::warning;
+    finding.settings.front().when = text::HarmfulSetting::When::exposed;
+    finding.where = port.where;
+    finding.place = name;
+    findings.push_back(std::move(finding));
+  }
+}
+
+std::vector<text::Finding> check(const ServiceInFile& in) {
+  std::vector<text::Finding> findings;
+  check_service(in.written, findings);
+  if (in.stack.planned || !in.stack.services_table.empty() || in.service.ports.empty()) return findings;
+  for (text::Finding& finding : findings) finding.place = in.service.name;
+  model::Service service = in.service;
+  service.as_written = true;
+  check_data_ports(service, service.name, {"", service.name, ""}, in.layout, findings);
+  return findings;
+}
 /// The converted stacks no longer have the addresses.
 std::vector<text::Finding> check_conversions(const Facts& facts) {
   std::vector<text::Finding> findings;
@@ -124,7 +166,12 @@ std::vector<text::Finding> check_conversions(const Facts& facts) {
         finding.place = name;
       }
     }
+    for (const model::Service& service : services)
+      check_data_ports(service, stackfile::deployed_name(stack.prefix, service.name), {stack.name, service.name, ""},
+                       cluster, findings);
   }
+  for (text::Finding& finding : findings)
+    if (finding.where.file > 0) finding.file = cluster.compose_source.files[at(finding.where.file)];
   return findings;
 }
 

@@ -2,12 +2,15 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <array>
+
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::port_not_published {
 namespace {
 
 std::vector<text::Finding> check(const Facts& facts) {
+  static constexpr std::array<std::string_view, 1> kSaysMore{"only-port-dropped"};
   std::vector<text::Finding> findings;
   for (const stackfile::UnpublishedPorts& each : facts.stack.unpublished)
     findings.push_back(
@@ -20,7 +23,8 @@ std::vector<text::Finding> check(const Facts& facts) {
          .place = each.service,
          .help = fmt::format(
              "mode = \"host\" on it, or the port on a service in front that reaches all zones by the name {}",
-             each.service)});
+             each.service),
+         .same_as = kSaysMore});
   return findings;
 }
 

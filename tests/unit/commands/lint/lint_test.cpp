@@ -8,8 +8,8 @@
 #include <cstdlib>
 #include <filesystem>
 
-#include "cli/commands/today.hpp"
 #include "cli/console/colours.hpp"
+#include "cli/files/today.hpp"
 #include "tests/support/outcome.hpp"
 
 namespace cli::test::lint_test {
@@ -75,10 +75,10 @@ TEST_CASE("--shared names a path that all nodes have, and it must start with a s
 
 TEST_CASE("[lint] of a spec holds for what is judged with it") {
   const TemporaryFolder folder;
-  const std::string spec = folder.write(
-      "cluster.toml",
-      "[lint]\nignore = [\"stackfile\", \"manager-count-low\", \"application-lost-with-domain\"]\n[fra]\n"
-      "a = { managers = 1, workers = 1 }\n");
+  const std::string spec =
+      folder.write("cluster.toml",
+                   "[lint]\nignore = [\"stackfile\", \"manager-count-low\", \"application-lost-with-domain\"]\n[fra]\n"
+                   "a = { managers = 1, workers = 1 }\n");
   const std::string stack = folder.write("stack.yml", kStack);
   CHECK(run({"lint", spec, stack, "--quiet"}).out.empty());
   CHECK(contains(run({"lint", spec, stack, "--no-config"}).out, "word-read-two-ways"));

@@ -1,4 +1,4 @@
-#include "cli/commands/today.hpp"
+#include "cli/files/today.hpp"
 
 #include <fmt/format.h>
 
