@@ -366,7 +366,9 @@ void PartFinder::add_service(const model::Service& declared) {
     part.uncertainties.suspected = found->second;
     part.uncertainties.if_lost = uncertainty_of(cluster_.quorums[found->second]);
   }
-  part.required = !part.is_member() && (!on_hosts() || part.uncertainties.suspected);
+  // Service hosts stand for their services, unless one of those may fail while its host is up.
+  const bool fails_by_itself = part.uncertainties.suspected || prevents_tasks(worst_hazard(hazards_of(name)), seen_);
+  part.required = !part.is_member() && (!on_hosts() || fails_by_itself);
   // A service that is seen not to run has no guarantee, so it needs no conditions.
   if (part.members.up > 0 || !seen_ || part.is_member()) add_conditions(hazards_of(name), part);
   add_attempts_in_window(declared, part);

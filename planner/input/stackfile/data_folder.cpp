@@ -304,6 +304,8 @@ DataFolder missed_folder(const Product& product, const model::Service& service, 
   const bool has_second = !second.path.empty();
   const bool keeps_second = has_second && is_covered(service, second);
   result.content = content;
+  for (const PossibleFolder& each : {folder, second})
+    if (!each.path.empty() && is_covered(service, each)) result.needed.push_back(each);
   if (keeps_second && product.sqlite == catalogue::Sqlite::by_default && !find_sqlite(service))
     result.content = FolderContent::possible;  // The first folder is for the built-in database.
   else if (content == FolderContent::possible && product.holds != catalogue::Holds::data && elsewhere.empty() &&
@@ -355,12 +357,15 @@ DataFolder compare_with_mounts(const Product& product, const model::Service& ser
     const bool is_linked = !chosen && has_mount_at(service, layout->link);
     std::vector needed{is_linked ? PossibleFolder{std::string(layout->link), ""} : folder};
     if (!second.path.empty()) needed.push_back(second);
-    if ((is_linked || is_covered(service, folder)) && (second.path.empty() || is_covered(service, second)))
-      return missed_database(product, service, *layout, !chosen && elsewhere.empty())
-          .value_or(DataFolder{.path = folder.path,
-                               .condition = major || chosen ? "" : condition_on_major(product, service, *layout),
-                               .content = content,
-                               .needed = std::move(needed)});
+    if ((is_linked || is_covered(service, folder)) && (second.path.empty() || is_covered(service, second))) {
+      DataFolder result =
+          missed_database(product, service, *layout, !chosen && elsewhere.empty())
+              .value_or(DataFolder{.path = folder.path,
+                                   .condition = major || chosen ? "" : condition_on_major(product, service, *layout),
+                                   .content = content});
+      result.needed.insert(result.needed.end(), needed.begin(), needed.end());
+      return result;
+    }
     if (first) continue;
     first = folder;
     is_refused = !chosen && elsewhere.empty() && has_mount_at(service, layout->refuses);

@@ -31,6 +31,10 @@ std::string addresses_of(const geodns::Entrance& entrance) {
   return entrance.addresses.empty() ? "no address in the spec" : text::folded(entrance.addresses, kMostAddresses);
 }
 
+std::string paragraph(const std::string& sentences) {
+  return text::join(text::wrap(sentences, text::kPageWidth), "\n") + "\n";
+}
+
 std::vector<std::string> ids_of(const model::Topology& topology, const std::vector<model::PlaceIndex>& places) {
   std::vector<std::string> ids;
   for (const model::PlaceIndex place : places) ids.push_back(topology.places[place].id);
@@ -110,8 +114,14 @@ Terminal answers_text(const model::Cluster& cluster, const AnswersTo& asked) {
     return terminal_lines(out + "\n\nNO ANSWER: residency.users keeps these clients in " +
                           text::join(ids_of(topology, cluster.residency->places), " and ") +
                           ", where no load balancer is up.\n");
+  std::string unlisted;
+  for (const std::string& clause :
+       geodns::left_out_words(topology, {.regions = {}, .without_location = {}, .unlisted = asked.entrances.unlisted}))
+    unlisted += fmt::format(" {}, so it is in no record.", clause);
   if (choices.empty())
-    return terminal_lines(out + "\n\nNO ANSWER: no region with a location has a load balancer that answers.\n");
+    return terminal_lines(
+        out + "\n\n" +
+        paragraph("NO ANSWER: no region with a location has a load balancer that answers." + unlisted));
   std::size_t width = 6;
   const std::span shown = std::span(choices).first(std::min(choices.size(), kMostRows));
   for (const geodns::Choice& choice : shown) width = std::max(width, topology.places[region(choice).region].id.size());
@@ -131,9 +141,7 @@ Terminal answers_text(const model::Cluster& cluster, const AnswersTo& asked) {
                                   cluster.dns->ttl, cluster.dns->failover_s);
   notes += slower_providers(cluster);
   if (const std::string bunny = bunny_note(cluster); !bunny.empty()) notes += " But " + bunny;
-  for (const std::string& clause :
-       geodns::left_out_words(topology, {.regions = {}, .without_location = {}, .unlisted = asked.entrances.unlisted}))
-    notes += fmt::format(" {}, so it is in no record.", clause);
+  notes += unlisted;
   if (!asked.network.empty())
     notes += fmt::format(
         " [dns].overrides names {}: first the regions stated there, then those nearest to the first of them.",
@@ -147,9 +155,7 @@ Terminal answers_text(const model::Cluster& cluster, const AnswersTo& asked) {
   if (!asked.entrances.without_location.empty())
     notes += fmt::format(" Left out, because the spec has no location for them: {}.",
                          text::folded(ids_of(topology, asked.entrances.without_location), kMostRows));
-  out += "\n";
-  for (const std::string& line : text::wrap(notes, text::kPageWidth)) out += line + "\n";
-  return terminal_lines(out);
+  return terminal_lines(out + "\n" + paragraph(notes));
 }
 
 JsonText answers_json(const model::Cluster& cluster, const AnswersTo& asked) {

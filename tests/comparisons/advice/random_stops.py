@@ -98,7 +98,8 @@ def one_run(seed):
             "is_disposable": choose.random() < .1, "layout": random_layout(choose, has_swarm)}
     stops = stops_of(case)
     parts = json.loads(swarmplan("report", "--format", "json").stdout)["application"]["parts"]
-    part = next(each for each in parts if each["id"] == "app")
+    # A proxy has no part of its own, because it belongs to the ingress.
+    part = next((each for each in parts if each["id"] == "app"), {})
     where = MOUNTS[case["mount"]][2]
     is_pinned = any("hostname" in each for each in case["constraints"])
     is_local = where == "anywhere" or (where == "at the folder" and folder is not None)
