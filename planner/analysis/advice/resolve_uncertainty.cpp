@@ -88,8 +88,10 @@ std::string words_to_place(const model::Cluster& cluster, const Part& part) {
   const bool is_database = part.kind == PartKind::database;
   if (is_database ? !cluster.database : !cluster.storage)
     return fmt::format("add `{}` and `regions` to [{}]", is_database ? "engine" : "driver", part.id);
-  return fmt::format("say under [{}] in which {} of the spec it is, as in `{}`", part.id,
-                     is_database ? "zones or regions" : "regions", regions_line(cluster.topology));
+  return fmt::format(
+      "say under [{}] in which {} of the spec it is, as in `{}`. If it is somewhere else, add that location to the "
+      "spec, with a zone that has `workers = 0`",
+      part.id, is_database ? "zones or regions" : "regions", regions_line(cluster.topology));
 }
 
 std::string words_to_resolve(const model::Cluster& cluster, const Part& part, Cause cause) {

@@ -23,9 +23,16 @@ inline bool has_idle_managers(const model::Cluster& cluster) {
          std::ranges::none_of(cluster.topology.pools, is_chosen);
 }
 
+/// Returns true if those managers are at least half of the nodes that could run tasks.
+inline bool has_many_idle_managers(const model::Cluster& cluster) {
+  const model::RoleCounts nodes = model::count_roles(cluster.topology);
+  return has_idle_managers(cluster) && nodes.manager >= nodes.worker;
+}
+
 inline std::string idle_managers_sentence() {
-  return fmt::format("The managers run no tasks, because the spec has a worker. To let them, write `{}` under [stack].",
-                     kLineForActiveManagers);
+  return fmt::format(
+      "The managers run no tasks, because the spec has a worker. To let them, write this under [stack]: {}",
+      kLineForActiveManagers);
 }
 
 }  // namespace planner::application

@@ -12,6 +12,7 @@
 #include "planner/base/text/visible_text.hpp"
 #include "planner/output/report/story/finding_keys.hpp"
 #include "planner/rules/explain/form_errors.hpp"
+#include "planner/rules/rule.hpp"
 
 namespace planner::lint {
 namespace {
@@ -22,13 +23,20 @@ std::string tidied(std::string_view line) {
   return std::ranges::count(key, '\t') == 1 ? key + "\t" : key;  // a finding without a place
 }
 
+/// A line may name its rule as an earlier release did.
+std::string with_current_name(std::string line) {
+  const std::size_t end = line.find('\t');
+  const rules::Rule* rule = rules::find_rule(std::string_view(line).substr(0, end));
+  return rule == nullptr ? line : line.replace(0, end, rule->name);
+}
+
 /// Lines with the number of times that each is there.
 std::map<std::string, int> read_lines(std::string_view text) {
   std::map<std::string, int> lines;
   while (!text.empty()) {
     std::string_view line = text.substr(0, text.find('\n'));
     text.remove_prefix(std::min(line.size() + 1, text.size()));
-    if (std::string key = tidied(line); !key.empty()) ++lines[std::move(key)];
+    if (std::string key = tidied(line); !key.empty()) ++lines[with_current_name(std::move(key))];
   }
   return lines;
 }
@@ -111,8 +119,10 @@ Compared compare_with_baseline(std::span<const text::Finding> findings, const te
   for (const auto& [name, text] : sources) judged.insert(text::visible_text(text::path_from("", name)));
   compared.known += static_cast<int>(std::erase_if(compared.fresh, [&](std::size_t i) {
     if (findings[i].services.size() < 2) return false;
-    const auto line = std::ranges::find_if(
-        left, [&](const auto& each) { return each.second > 0 && judged.contains(file_of(each.first)) && is_for_one_of_its_services(each.first, findings[i]); });
+    const auto line = std::ranges::find_if(left, [&](const auto& each) {
+      return each.second > 0 && judged.contains(file_of(each.first)) &&
+             is_for_one_of_its_services(each.first, findings[i]);
+    });
     if (line != left.end()) --line->second;
     return line != left.end();
   }));

@@ -9,7 +9,7 @@
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/base64.hpp"
 #include "planner/base/text/nearest.hpp"
-#include "planner/rules/services/exposure.hpp"
+#include "planner/rules/services/faces_internet.hpp"
 
 namespace planner::deploy {
 namespace {

@@ -120,8 +120,7 @@ Terminal answers_text(const model::Cluster& cluster, const AnswersTo& asked) {
     unlisted += fmt::format(" {}, so it is in no record.", clause);
   if (choices.empty())
     return terminal_lines(
-        out + "\n\n" +
-        paragraph("NO ANSWER: no region with a location has a load balancer that answers." + unlisted));
+        out + "\n\n" + paragraph("NO ANSWER: no region with a location has a load balancer that answers." + unlisted));
   std::size_t width = 6;
   const std::span shown = std::span(choices).first(std::min(choices.size(), kMostRows));
   for (const geodns::Choice& choice : shown) width = std::max(width, topology.places[region(choice).region].id.size());

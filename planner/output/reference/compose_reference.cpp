@@ -57,6 +57,7 @@ worked example.
   to 200, so it still hides the files of the image. An empty file becomes a mount of `/dev/null`, because a config cannot be empty.
   Files that Git, editors and file managers add, such as `.gitkeep`, `.DS_Store` and `*~`, are left out.
   A file with a password, such as `htpasswd`, becomes a secret at the same path. Every user in the container can read it.
+- A file under `configs` that has a password becomes a secret in the same way.
 - A service runs once if it has a job mode, if another one waits for it with `service_completed_successfully`, or if it has the label
   `swarmplan.once=true`. It gets that label, `failure_action: continue`, and the restart condition `none`, or `on-failure` if you set
   `max_attempts`. With several managers, a `replicated-job` with one replica becomes a replicated service, because
@@ -73,7 +74,7 @@ worked example.
 - Overlay networks get the MTU of `[network] mtu`, else the smallest MTU in `[[links]]`.
 
 Swarm cannot bind a port to 127.0.0.1, so swarmplan drops such a port rather than expose it on every address. Any other address
-[stops the stack](rules.md#port-misread). `network_mode: none`
+[stops the stack](rules.md#port-misread), and so does the data port of a database that the Internet would reach. `network_mode: none`
 and networks of one node (macvlan, ipvlan, host) are errors: no engine attaches a service to one. Bridges become overlays.
 
 ## Services in the spec
@@ -98,6 +99,7 @@ These things differ from a Compose file:
 | relative paths | begin at the spec that has them | begin at the first Compose file |
 | `$` | is text, unless the spec has [`variables = "deploy"`](scripts.md#variables) | starts a variable |
 | `replicas` without a Swarm | has no effect, unless it stands under `deploy` | starts that many containers on each host |
+
 `global = true` and `where` choose among the workers, unless `on` names other roles. `mode = "global"`, and `constraints` that name a role,
 a node or a label, choose among all nodes, as they do in Compose.
 
@@ -108,6 +110,7 @@ In a decentralized plan every service host runs Docker Compose, so nothing above
 
 - `build` is left out: the hosts pull images. Overlay networks become bridges, and `env_file` becomes `environment`.
   External secrets and configs are errors. One with `environment` takes its variable only from `plan/.env`.
+- A service without a restart policy gets `unless-stopped`, unless it runs once.
 - Variables come from the spec's env files and the shell. Compose takes the others from `plan/.env`, which every host gets. Set the
   variable of a port only in an env file of the spec, because load balancers and firewalls are otherwise planned for its default. They do
   not open a port that is bound to one address. `services.sh` stops if the `.env` on a host sets such a variable, or if the ports differ from the plan.
@@ -127,7 +130,7 @@ spec replaces the default of a variable, such as `${_APP_DB_HOST:-mariadb}`. A v
   cannot delete a bucket's files. Choose before the first upload, because Appwrite does not find the files that it stored with the other form.
 - The executor gets the bucket as `OPR_EXECUTOR_CONNECTION_STORAGE`, or as `OPR_EXECUTOR_STORAGE_…` if its tag is older than 0.13.
   The first is a URL, so except with R2 you give the secret a second time, as `…_SECRET_IN_URL`, with `%2F` for / and `%2B` for +.
-- The orchestrator of Appwrite 2 gets the endpoint, region and keys as `S3_…`, and the network of its builds becomes attachable.
+- The orchestrator of Appwrite 2 gets the endpoint, region and keys as `S3_…`, and the networks on which it or the executor starts containers become attachable.
 - With a managed `[database]`, the report advises removing the databases of Appwrite's own Compose file.
 - With a bucket, the volumes for uploads, imports, functions, sites and builds hold nothing, and no rule counts them as data.
 - Appwrite 1.9.6 is tested with MariaDB, MongoDB and PostgreSQL, and before 1.9.0 it has only the adapter for MariaDB. `lint` and the

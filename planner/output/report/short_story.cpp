@@ -130,7 +130,7 @@ Section limits_on_screen(const Report& report, const ReportContext& context) {
   const bool guesses_tasks = cluster.live && cluster.has_given_stacks() && !cluster.assumed.empty();
   if ((is_all_clear(context) && context.verdict.stopped.empty()) || guesses_tasks)
     std::ranges::move(assumed_in_short(facts), std::back_inserter(section.blocks));
-  if (application::has_idle_managers(cluster))
+  if (application::has_many_idle_managers(cluster))
     section.blocks.emplace_back(plain(application::idle_managers_sentence()));
   std::ranges::move(not_checked_in_short(report), std::back_inserter(section.blocks));
   return section;

@@ -74,7 +74,7 @@ class Swarm:
                                                  if key in ("web", "cache")}
         self.spec("listed.toml", stacks=self.listed)
         self.unpinned = [name for name, content in self.stacks.items()
-                         if "db" in content["services"] and "deploy" not in content["services"]["db"]]
+                         if any("deploy" not in content["services"][key] for key in content["volumes"])]
         if self.unpinned:
             self.allow_unpinned()
         self.report = run_json("report", "listed.toml")
@@ -83,13 +83,13 @@ class Swarm:
         self.has_tools_apart = len({"web" in content["services"] for content in self.stacks.values()}) > 1
 
     def allow_unpinned(self):
-        """A database without a pin stops the plan. A comment lets it through, so that its verdict is compared too."""
+        """A volume without a pin stops the plan. A comment lets it through, so that its verdict is compared too."""
         stops = {each["file"] for each in judged("listed.toml")["findings"]
                  if (each["rule"], each["severity"]) == ("volume-left-behind", "error")}
         same("stopped stacks", {f"{name}.yml" for name in self.unpinned}, stops)
         run("plan", "listed.toml", codes=(1,))
         assert not pathlib.Path("plan").exists(), "a plan that stops has written files"
-        mount = "    - type: volume\n      source: db\n"
+        mount = "    - type: volume\n"
         for file in stops:
             write(file, pathlib.Path(file).read_text().replace(mount, f"    {LEFT_BEHIND}\n{mount}"))
 

@@ -167,7 +167,7 @@ class BeforeAnyLoss(WithStack):
         write("cluster.toml", SPEC.replace("[fra]", 'env_file = ".env"\nvariables = "deploy"\n[fra]'))
         for line, is_passed in ("COUNT=2", True), ("COUNT=0", False), ("DRIVER=glusterfs", False):
             write(".env", line + "\n")
-            self.assertEqual("BEFORE A LOSS" in one_line(swarmplan("plan").stdout), is_passed)
+            self.assertEqual("BEFORE A LOSS" in one_line(swarmplan("report").stdout), is_passed)
 
     def test_a_folder_may_be_shared(self):
         self.judge(init={**self.JOB, "volumes": ["/srv/site:/out"]}, web={**self.WEB, "volumes": ["/srv/site:/www:ro"]})

@@ -315,8 +315,7 @@ class PinsInTheSpec(InOwnFolder):
         write("stack.yml", SHOP)
         write("cluster.toml", SPEC)
         self.assertIn(b"[volume-left-behind]", swarmplan("plan", codes=(1,)).stderr)
-        mount = '    volumes: ["db:'
-        write("stack.yml", read("stack.yml").replace(mount, f"    {LEFT_BEHIND}\n{mount}"))
+        write("stack.yml", read("stack.yml").replace("    volumes: [", f"    {LEFT_BEHIND}\n    volumes: ["))
         swarmplan("plan")
         write("stack.yml", SHOP)
         compose_file = read("stack.yml")

@@ -60,9 +60,12 @@ SNAPSHOTS = {
     "63cef025/files/nodes.txt": (5, ""),
     "9768b946/files/snapshot.json": (6, "shop_cache shop_db shop_web"),
 }
-# These databases have no volume, which stops a plan. The changelog tells their users to mend or to allow that.
+# These files have a database without a volume and uploads without a pin, which stop a plan. The changelog tells their
+# users to fix or to allow that.
 UNMOUNTED = ["wiki/stack.yml", "wiki/next.yml", "wiki.yml"]
 ALLOWED_DB = "  # swarmplan: allow data-folder-not-mounted because it is filled at each start\n  db:\n"
+UPLOADS = '    volumes: ["uploads:'
+ALLOWED_UPLOADS = f"    # swarmplan: allow volume-left-behind because a backup restores it\n{UPLOADS}"
 
 
 def swarmplan(*words, code=0):
@@ -95,7 +98,7 @@ def beside_plan(archive):
     with in_copy_of(archive.parent / "files"), tarfile.open(archive) as opened:
         opened.extractall()
         for path in filter(pathlib.Path.exists, map(pathlib.Path, UNMOUNTED)):
-            path.write_text(path.read_text().replace("  db:\n", ALLOWED_DB))
+            path.write_text(path.read_text().replace("  db:\n", ALLOWED_DB).replace(UPLOADS, ALLOWED_UPLOADS))
         (manifest,) = pathlib.Path().rglob(".swarmplan-manifest")
         yield manifest.parent, "examples/witness.toml" if os.path.exists("examples") else "cluster.toml"
 

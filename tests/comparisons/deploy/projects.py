@@ -34,7 +34,7 @@ class References(WithValues):
     def test_an_included_project_has_its_own_folder_and_variables(self):
         write("compose.yml", "include: [api/compose.yml]\nservices: {web: {image: 'web:${TAG}'}}")
         write("api/compose.yml", "services: {api: {image: 'api:${TAG}-${OWN}', env_file: api.env,"
-                                 " volumes: ['./static:/static:ro', 'cache:/cache']}}\nvolumes: {cache: {}}")
+                                 " volumes: ['./static:/static:ro', 'cache:/cache:ro']}}\nvolumes: {cache: {}}")
         write("api/.env", "TAG=inner\nOWN=slim\n")
         write("api/api.env", "MODE=fast\n")
         spec(env="TAG=outer\n")

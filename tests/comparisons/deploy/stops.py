@@ -76,6 +76,23 @@ class Converted(OnSwarm):
         self.shop(db={**twice, "user": "70"}, web=WEB)
         self.stops("stop-first")
 
+    def test_local_data_of_any_image_needs_a_pin(self):
+        for image, folder in ("wordpress:6", "/var/www/html"), ("redis:7", "/data"), ("own:1", "/uploads"):
+            with self.subTest(image):
+                app = {"image": image, "volumes": [f"data:{folder}"]}
+                self.shop(app=app)
+                self.stops("may run on")
+                self.shop(app=with_deploy(app, labels=["swarmplan.data=disposable"]))
+                self.deploy(0, "--check", *self.options)
+
+    def test_a_writer_in_another_stack(self):
+        named = {"data": {"name": "shared_data"}}
+        self.swarm.deploy("production", {"db": database(PIN)}, volumes=named)
+        self.shop(sections={"volumes": named}, db=database(PIN))
+        self.stops(r"shop_db and production_db would both write to the volume\s+shared_data")
+        self.shop(sections={"volumes": named}, db=database("node.hostname == n2"))
+        self.passes()
+
     def test_a_port_with_an_address(self):
         self.shop(cache={**CACHE, "ports": ["${BIND}:6379:6379"]})
         self.stops(r"10\.0\.0\.1.*0\.0\.0\.0:6379:6379", BIND="10.0.0.1")
@@ -111,6 +128,14 @@ class PublicNodes(OnSwarm):
                 self.shop(web=with_deploy(WEB, **on_one_node), cache=with_deploy(CACHE, **on_one_node))
                 self.deploy(0, "--check", *options)
                 self.shop(web=WEB)
+                self.deploy(0, "--check", *options)
+
+    def test_a_data_port(self):
+        for options in (), PLAIN:
+            with self.subTest(options):
+                self.shop(cache={**CACHE, "ports": ["6379:6379"]})
+                self.refuses("Redis serves its data", *options)
+                self.shop(cache={**CACHE, "ports": ["0.0.0.0:6379:6379"]})
                 self.deploy(0, "--check", *options)
 
     def test_services_that_talk_already_can_be_changed(self):

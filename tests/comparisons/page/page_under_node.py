@@ -150,7 +150,9 @@ def compare_parts(shown, told, seen):
         if part := parts.get(row["id"]):
             assert row["fate"].replace("-", "_") == part["state"], (row, part)
             seen[f"{part['kind']} {part['state']}"] += 1
-            if row["id"] != "swarm" and (number := re.search(r"(\d+) of \d+", row["detail"])):
+            # The row of the ingress also counts the load balancers of edges, which the part does not need.
+            counts_more = row["id"] == "entry:entry" and told.get("edges") and part["state"] == "works"
+            if row["id"] != "swarm" and not counts_more and (number := re.search(r"(\d+) of \d+", row["detail"])):
                 assert int(number[1]) == part["left"], (row, part)
     for quorum in told["quorums"]:
         [outcome] = [each for each in shown["outcomes"] if each["part"] == f"quorum:{quorum['id']}"]

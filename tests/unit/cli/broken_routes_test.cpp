@@ -76,7 +76,8 @@ TEST_CASE("a broken router is only a condition if clients have another route") {
         with_other_route);
   CHECK(verdict_with_conditions(traefik() + routed({"routers.old.rule=Host(`a.example`)", missing}, "web",
                                                    "ports: ['81:80'], ")) == with_other_route);
-  CHECK(verdict_with_conditions(traefik() + routed({kHost, "routers.old.rule=Host(`a.example`)", missing})) == "stops");
+  CHECK(verdict_with_conditions(traefik() + routed({kHost, "routers.old.rule=Host(`a.example`)", missing})) ==
+        with_other_route);
   const Names only_redirect{kHost, "routers.web.middlewares=tls", "middlewares.tls.redirectscheme.scheme=https",
                             "routers.old.rule=Host(`shop.example`)", missing};
   CHECK(verdict_with_conditions(traefik() + routed(only_redirect)) == "stops");

@@ -29,14 +29,16 @@ TEST_CASE("a database, or an application with local data, stops a plan with seve
   CHECK(stops(kPostgres));
   CHECK(stops("{image: 'mariadb:11'}"));
   CHECK(stops("{image: 'gitea/gitea:1.22', volumes: ['data:/data']}"));
+  CHECK(stops("{image: 'redis:7', volumes: ['data:/data']}"));
+  CHECK(stops("{image: 'own:1', volumes: ['data:/data']}"));
   CHECK_FALSE(stops(kPostgres, "", 1));
 }
 
-TEST_CASE("caches, clients, replicated servers and unknown images do not stop the service hosts") {
-  CHECK_FALSE(stops("{image: 'redis:7', volumes: ['data:/data']}"));
+TEST_CASE("caches in memory, clients, replicated servers and unknown paths do not stop the service hosts") {
+  CHECK_FALSE(stops("{image: 'redis:7'}"));
   CHECK_FALSE(stops("{image: 'postgres:16', command: psql -h db.example -f /schema.sql}"));
   CHECK_FALSE(stops("{image: 'mongo:7', command: mongod --replSet rs, volumes: ['data:/data/db']}"));
-  CHECK_FALSE(stops("{image: 'own:1', volumes: ['data:/data']}"));
+  CHECK_FALSE(stops("{image: 'own:1', volumes: ['/mnt/data:/data']}"));
 }
 
 TEST_CASE("each fix that data-on-each-host names lets the plan pass") {

@@ -88,7 +88,7 @@ TEST_CASE("an own image is a database by its name, or by its folder and a variab
       {"image: acme/dns-mysql, environment: [MYSQL_HOST=elsewhere]", false},
       {"image: acme/shop-postgres, command: psql", false},
       {"image: zabbix/zabbix-server-mysql, environment: [MYSQL_ROOT_PASSWORD=p]", false},
-      {"image: acme/galera, environment: [MYSQL_ROOT_PASSWORD=p], volumes: ['data:/var/lib/mysql']", false},
+      {"image: acme/galera, environment: [MYSQL_ROOT_PASSWORD=p], volumes: ['data:/var/lib/mysql']", true},
       {"image: supabase/postgres-meta", false}};
   for (const auto& each : cases) {
     const GivenStack given("  one: {" + each.first + ", deploy: {replicas: 2}}\n");

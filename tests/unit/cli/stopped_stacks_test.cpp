@@ -78,26 +78,34 @@ struct Project : GivenStack {
 
 }  // namespace
 
-TEST_CASE_FIXTURE(Project, "a store stops if its only copy is local and several nodes may run it") {
+TEST_CASE_FIXTURE(Project, "a service stops if its data is local and several nodes may run it") {
   expect("db: {" + kPostgres + kRows + "}", kUnpinned);
   CHECK(severity_alone("volume-left-behind") == "warning");
   expect("db: {" + kPostgres + ", volumes: ['/srv/db:/var/lib/postgresql/data']}", kUnpinned);
   expect("db: {" + kPostgres + kRows + ", deploy: {placement: {constraints: [node.role == worker]}}}", kUnpinned);
   expect("files: {image: minio/minio, command: server /data, volumes: ['data:/data']}", kUnpinned);
+  expect("cache: {image: 'redis:7', volumes: ['data:/data']}", kUnpinned);
+  expect("web: {image: 'example/web:1', volumes: ['data:/data']}", kUnpinned);
+  expect("blog: {image: 'wordpress:6', volumes: ['/srv/blog:/var/www/html']}", kUnpinned);
 
   expect("db: {" + kPostgres + kRows + ", deploy: {" + kPin + "}}", kNone);
   expect("db: {" + kPostgres + kRows + ", deploy: {placement: {constraints: [node.id == abc]}}}", kNone);
   expect("db: {" + kPostgres + kRows + ", deploy: {labels: [swarmplan.data=disposable]}}", kNone);
   expect("db: {" + kPostgres + kRows + ", deploy: {replicas: 0}}", kNone);
-  expect("dump: {" + kPostgres + kRows + ", command: pg_dump shop}", kNone);
-  expect("cache: {image: 'redis:7', volumes: ['data:/data']}", kNone);
-  expect("web: {image: 'example/web:1', volumes: ['data:/data']}", kNone);
+  expect("dump: {" + kPostgres + kRows + ", command: pg_dump shop, deploy: {restart_policy: {condition: none}}}",
+         kNone);
+  expect("web: {image: 'example/web:1', volumes: ['/srv/data:/data']}", kNone);
+  expect("web: {image: 'example/web:1', volumes: ['data:/data:ro']}", kNone);
 }
 
-TEST_CASE_FIXTURE(Project, "data on shared storage does not stop, also beside a local volume for backups") {
-  write("db: {" + kPostgres + ", volumes: ['data:/var/lib/postgresql/data', 'old:/backup']}", "stack.compose", kZones,
-        "volumes: {old: {}, data: {driver_opts: {type: nfs, o: addr=192.0.2.9, device: ':/db'}}}\n");
+TEST_CASE_FIXTURE(Project, "data on shared storage does not stop, but a local volume beside it does") {
+  const std::string database = "db: {" + kPostgres + ", volumes: ['data:/var/lib/postgresql/data'";
+  const std::string volumes =
+      "volumes: {old: {}, data: {driver_opts: {type: nfs, o: addr=192.0.2.9, device: ':/db'}}}\n";
+  write(database + "]}", "stack.compose", kZones, volumes);
   CHECK(stops() == kNone);
+  write(database + ", 'old:/backup']}", "stack.compose", kZones, volumes);
+  CHECK(stops() == kUnpinned);
 }
 
 TEST_CASE_FIXTURE(Project, "data that must last stops without a mount") {
@@ -139,6 +147,24 @@ TEST_CASE_FIXTURE(Project, "two servers stop if they have one volume, or one nam
   CHECK(stops() == kTwice);
 }
 
+TEST_CASE_FIXTURE(Project, "two stacks stop if their servers write to the same files") {
+  const auto stops_with = [&](const std::string& source) {
+    write("db: {" + kPostgres + ", volumes: ['" + source + ":/var/lib/postgresql/data'], deploy: {" + kPin + "}}",
+          "stacks.staging.compose = 'stack.yml'\nstacks.production.compose", kZones,
+          "volumes: {own: {}, named: {name: shop_data}}\n");
+    return has(words({"plan"}), "[database-run-twice]");
+  };
+  for (const char* source : {"named", "/srv/pg", "./pgdata"}) CHECK_MESSAGE(stops_with(source), source);
+  CHECK_FALSE(stops_with("own"));
+}
+
+TEST_CASE_FIXTURE(Project, "start-first stops for every product that allows only one writer") {
+  for (const std::string image : {"redis:7", "vaultwarden/server", "gitea/gitea:1.22"})
+    expect("app: {image: '" + image + "', volumes: ['data:/data'], deploy: {update_config: {order: start-first}, " +
+               kPin + "}}",
+           kTwice);
+}
+
 TEST_CASE_FIXTURE(Project, "the printed lines for the spec let a database plan") {
   for (const std::string table : {"services", "stacks.blog.services"}) {
     INFO(table);
@@ -176,7 +202,7 @@ TEST_CASE_FIXTURE(Project, "report --fix pins a database, also an optional one")
 }
 
 TEST_CASE_FIXTURE(Project, "a RabbitMQ that loses its volume's data at each restart stops") {
-  const std::string queue = "queue: {image: 'rabbitmq:4', volumes: ['data:/var/lib/rabbitmq']}";
+  const std::string queue = "queue: {image: 'rabbitmq:4', volumes: ['data:/var/lib/rabbitmq'], deploy: {" + kPin + "}}";
   const Rules renamed{"rabbitmq-name-changes"};
   expect(queue, renamed);
   write(queue);
@@ -184,10 +210,10 @@ TEST_CASE_FIXTURE(Project, "a RabbitMQ that loses its volume's data at each rest
   CHECK(stops() == kNone);
 }
 
-TEST_CASE_FIXTURE(Project, "SQLite on several nodes stops") {
+TEST_CASE_FIXTURE(Project, "SQLite with several writers stops") {
   const std::string vault = "vault: {image: vaultwarden/server, volumes: ['data:/data'], deploy: {replicas: 3";
-  expect(vault + "}}", {"replicas-not-supported"});
-  expect(vault + ", " + kPin + "}}", kNone);
+  expect(vault + "}}", {"database-run-twice", "replicas-not-supported", "volume-left-behind"});
+  expect(vault + ", " + kPin + "}}", kTwice);
 }
 
 TEST_CASE_FIXTURE(Project, "a password that reaches only the proxy of a recipe stops") {

@@ -263,9 +263,9 @@ TEST_CASE("databases for one writer") {
   CHECK(database("timescale/timescaledb:2", "replicas: 2, ") == twice);
   CHECK(database("mysql:8", "update_config: {order: start-first}, ") == twice);
   CHECK(database("mysql:8", "").empty());
-  CHECK(database("cockroachdb/cockroach:v25.1.0", "replicas: 3, ").empty());
+  CHECK(database("cockroachdb/cockroach:v25.1.0", "replicas: 3, ") == twice);
   CHECK(database("mongo:7", "replicas: 3, ", "    command: mongod --replSet rs\n") ==
-        Rules{"data-quorum-on-one-node", "update-restarts-all-members"});
+        Rules{"data-quorum-on-one-node", "database-run-twice", "update-restarts-all-members"});
 }
 
 TEST_CASE("the cure of an unknown key names the place that knows it") {

@@ -98,7 +98,8 @@ TEST_CASE("addresses that clients cannot use") {
     CHECK(std::ranges::find(rules, "loadbalancer-not-public") != rules.end());
   }
   CHECK(reported("", fra + region("par", kParis, "172.32.0.1")).empty());
-  CHECK(reported("", fra + region("par", kParis, "2001:db8::1")) == Rules{"address-family-missing"});
+  CHECK(reported("", fra + region("par", kParis, "2001:db8::1")) ==
+        Rules{"address-family-missing", "application-lost-with-domain"});
 }
 
 TEST_CASE("counted load balancers have no address yet: that is no finding") {

@@ -58,8 +58,8 @@ TEST_CASE("more replicas than fit, by CPU, memory and generic resources: reporte
   CHECK(reported(three_zones(), reserving("7", "memory: 5G"))[0].find(
             "with 5 GiB free, but fra.a, fra.b and fra.c have room for only 6") != std::string::npos);
   const std::string pieces = "generic_resources: [{discrete_resource_spec: {kind: gpu, value: 1}}]";
-  CHECK(reported(three_zones(), reserving("1", pieces))[0].find(
-            "with 1 gpu free, but there is none") != std::string::npos);
+  CHECK(reported(three_zones(), reserving("1", pieces))[0].find("with 1 gpu free, but there is none") !=
+        std::string::npos);
   CHECK(reported(three_zones("", ", generic = { gpu = 1 }"), reserving("4", pieces)).empty());
 }
 
@@ -232,7 +232,7 @@ TEST_CASE("a local volume of a service that may move on this layout; not if only
   const std::string volume = "    volumes: ['data:/d']\nvolumes:\n  data:\n";
   const Lines moves = reported(three_zones(), constrained("          - node.labels.disk == ssd\n", volume));
   REQUIRE(moves.size() == 2);  // both in one zone
-  CHECK(moves[1].find("9 warning volume-left-behind: services.api has the local volume data") == 0);
+  CHECK(moves[1].find("9 error volume-left-behind: services.api has data in the volume data") == 0);
   const Lines stays = reported(three_zones(), constrained("          - node.hostname == fra-a-worker-1\n", volume));
   REQUIRE(stays.size() == 1);
   CHECK(stays[0].find("application-lost-with-domain") != std::string::npos);

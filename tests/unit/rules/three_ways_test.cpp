@@ -117,8 +117,11 @@ bool compare_three_ways(const rules::Rule& rule, const std::string& file, const 
   const Verdict alone =
       stack.find("${V") == std::string::npos ? plain : verdict_of(lint_alone(file, example), rule.name);
   const Verdict expected = is_corrected(rule) && !is_left_to_deploy(stack) ? Verdict() : alone;
+  // Only a layout shows that a service may leave its data behind.
+  const bool becomes_certain = rule.name == "volume-left-behind" && !expected.empty();
+  const Verdict on_layout = becomes_certain ? Verdict{text::Severity::error} : expected;
   if (!rules::is_practice(rule))  // A spec gets no advice on good practice.
-    CHECK(verdict_of(planned.report->findings, rule.name) == (yields_to_layout(rule) ? Verdict() : expected));
+    CHECK(verdict_of(planned.report->findings, rule.name) == (yields_to_layout(rule) ? Verdict() : on_layout));
   CHECK(verdict_of(lint_alone(stack, example), rule.name) == (is_met_by_role(rule) ? Verdict() : expected));
   return true;
 }

@@ -52,14 +52,14 @@ std::optional<text::Statement> harm_to(const model::Service& service, const stac
 }
 
 std::string fix_for(const model::Service& service) {
-  const std::string line = fmt::format("write this under [services.{}] in the spec:\n{}",
-                                       toml_text::toml_key(service.name).text(), kDisposableLine.in_spec);
+  const std::string table = "services." + toml_text::toml_key(service.name).text();
+  const std::string line = fmt::format("write this under [{}] in the spec:\n{}", table, kDisposableLine.in_spec);
   const auto is_cache = [&](const model::Mount& mount) { return looks_like_cache(service, mount); };
   if (!service.volumes.empty() && std::ranges::all_of(service.volumes, is_cache))
     return "if the hosts need the same data, run it outside them. If its data may differ and be lost, " + line;
   const char* elsewhere =
       systems::is_store(service)
-          ? "remove the service, run it outside the service hosts, and describe a database under [database]"
+          ? "remove the service, run it outside the service hosts, and add [database] to the spec for a database"
       : systems::must_write_alone(service) || stackfile::find_sqlite(service)
           ? "run it on one host, or pin it to a node of a Swarm"
           : "keep the data on storage that all hosts share, or pin the service to a node of a Swarm";

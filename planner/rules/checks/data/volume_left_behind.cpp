@@ -95,7 +95,10 @@ std::string fix_for(const FileAndLayout& in, std::size_t index, const LocalData&
     return fmt::format("if it must keep that data, pin it to one node. If you can afford to lose the data, {}",
                        line_to_write(in.stack, service, kDisposableLine));
   if (!split_service_of(in.stack, service).empty())
-    return fmt::format("replace per_zone with replicas = 1 and pin it to one node, {}", or_disposable(in.stack));
+    return fmt::format(
+        "replace per_zone with replicas = 1 and pin it to one node, {}. If its tasks replicate each other, declare "
+        "them as a quorum",
+        or_disposable(in.stack));
   const std::string pin = "node.hostname == " + node_for_pin(in, service, in.judged->rooms[index]);
   const bool must_be_single =
       service.count() > 1 && (service.max_per_node.value_or(0) > 0 || systems::must_write_alone(service) ||

@@ -14,7 +14,7 @@
 #include "planner/base/docker/variables.hpp"
 #include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/rules/services/exposure.hpp"
+#include "planner/rules/services/faces_internet.hpp"
 
 namespace planner::rules::port_misread {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "planner/base/text/ascii.hpp"
 #include "planner/input/traefik/traefik_flags.hpp"
+#include "planner/input/traefik/traefik_labels.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/services/traefik_services.hpp"
 
@@ -20,14 +20,11 @@ bool sees_only_mesh(const model::Service* proxy) {
 }
 
 /// With an ipStrategy, the list is compared with a header.
-bool lists_addresses(const model::Service& service, const model::Pair& label) {
-  const std::string key = text::lower_case(*label.name);
-  if (!key.starts_with("traefik.") ||
-      (!key.ends_with(".ipallowlist.sourcerange") && !key.ends_with(".ipwhitelist.sourcerange")))
-    return false;
-  const std::string strategy = key.substr(0, key.rfind('.')) + ".ipstrategy";
-  return std::ranges::none_of(
-      service.labels, [&](const model::Pair& other) { return text::lower_case(*other.name).starts_with(strategy); });
+bool lists_addresses(const traefik::Object& middleware) {
+  const auto is_strategy = [](const auto& option) { return option.first.find(".ipstrategy") != std::string::npos; };
+  return (middleware.options.contains("ipallowlist.sourcerange") ||
+          middleware.options.contains("ipwhitelist.sourcerange")) &&
+         std::ranges::none_of(middleware.options, is_strategy);
 }
 
 std::vector<text::Finding> check(const FileAndLayout& in) {
@@ -35,15 +32,15 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   if (proxies.empty() || !std::ranges::all_of(proxies, sees_only_mesh)) return {};
   std::vector<text::Finding> findings;
   for (const model::Service& service : in.stack.services)
-    for (const model::Pair& label : service.labels)
-      if (lists_addresses(service, label))
+    for (const traefik::Object& middleware : traefik::read_labels(service.labels).middlewares)
+      if (lists_addresses(middleware))
         findings.push_back(
             {.severity = text::Severity::warning,
              .message = {fmt::format("services.{} admits clients by their address, but {} sees only addresses of the "
                                      "routing mesh",
                                      service.name, proxies.front()->name),
                          "a list that includes the ingress network admits everybody, and any other admits nobody"},
-             .where = label.name.where,
+             .where = middleware.where,
              .place = service.name,
              .help = fmt::format("publish the ports of {} with `mode: host`, or let a load balancer send the PROXY "
                                  "protocol to it",

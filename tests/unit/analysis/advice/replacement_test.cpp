@@ -120,7 +120,7 @@ TEST_CASE("a misspelt place of a managed database does not meet the goal") {
         .code;
   };
   CHECK(code_with("['eu.a', 'eu.b']") == 0);
-  CHECK(code_with("['us-east-1']") == 0);
+  CHECK(code_with("['us-east-1']") == 1);
   CHECK(code_with("['eu.aa']") == 1);
   CHECK(code_with("['eu.a', 'eu-b']") == 1);
 }

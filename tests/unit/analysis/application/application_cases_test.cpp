@@ -192,10 +192,12 @@ TEST_CASE("what is not known is never said to survive") {
   CHECK(in_region.after("database", "eu").stops());
   CHECK(in_region.after("database", "eu.a").state == State::unknown);
   CHECK(in_region.after("database", "eu-a-worker-1").state == State::works);
-  CHECK_FALSE(
-      Evaluated(kZones + "[database]\nengine = \"postgresql\"\nregions = [\"far-1\"]\n").part("database").checked());
-  CHECK(Evaluated(kZones + "[database]\nregions = [\"eu\"]\n").part("database").basis.not_checked ==
-        "[database] has no engine");
+  for (const char* keys :
+       {"engine = 'postgresql'\nregions = ['far-1']\n", "engine = 'postgresql'\n", "regions = ['eu']\n"}) {
+    const Evaluated unplaced(kZones + "[database]\n" + keys);
+    CHECK(unplaced.after("database", "eu.a").state == State::unknown);
+    CHECK(unplaced.after("database", "eu-a-worker-1").state == State::works);
+  }
 }
 
 TEST_CASE("a decentralized plan has parts too") {

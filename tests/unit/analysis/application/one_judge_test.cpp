@@ -95,7 +95,7 @@ TEST_CASE("what may be a cluster is not known, until the printed lines declare i
   const Told told(kZones + service);
   CHECK(told.after("zone") == "unknown");
   CHECK(told.application["weakest"].dump() == "\"search\"");
-  CHECK(told.says("[quorums.search]\n    services = [\"search\"]\n    needs = 2\n"));
+  CHECK(told.says("[quorums.search]\n       services = [\"search\"]\n       needs = 2\n"));
   const Told declared(kZones + service + "[quorums.search]\nservices = [\"search\"]\nneeds = 2\n");
   CHECK(declared.after("zone") == "works");
   CHECK(declared.application["weakest"].is_null());

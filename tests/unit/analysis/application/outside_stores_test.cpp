@@ -63,7 +63,7 @@ struct DrawnStore {
   std::map<std::string, Names> zones;  // Maps a region to its zones, and a zone to itself.
   Names regions;                       // The spec lists these places for the store. "far" is not in the layout.
   std::string id = "database", failover, layout, table;
-  bool votes = false;
+  bool votes = false, is_region_free = false;
 
   explicit DrawnStore(int seed) {
     std::mt19937_64 engine(static_cast<std::uint64_t>(seed));
@@ -89,8 +89,9 @@ struct DrawnStore {
       const std::string product = one_of({"postgresql", "mariadb", "neon", "cockroachdb"});
       failover = one_of({"", "automatic", "automatic", "manual"});
       votes = product == "cockroachdb" && regions.size() > 1;
-      table = fmt::format("[database]\nengine = \"{}\"\n{}", product,
-                          one_of({"", "hosting = \"managed\"\n", "hosting = \"self\"\n"}));
+      const std::string hosting = one_of({"", "hosting = \"managed\"\n", "hosting = \"self\"\n"});
+      is_region_free = (product == "neon" || product == "cockroachdb") && !has(hosting, "self");
+      table = fmt::format("[database]\nengine = \"{}\"\n{}", product, hosting);
       if (!failover.empty()) table += fmt::format("failover = \"{}\"\n", failover);
     }
     if (!regions.empty()) table += fmt::format("regions = [\"{}\"]\n", fmt::join(regions, "\", \""));
@@ -103,8 +104,13 @@ struct DrawnStore {
   Names zones_of(const std::string& name) const { return zones.contains(name) ? zones.at(name) : Names{name}; }
   /// A primary without an automatic failover is in some zone, even if the spec does not say in which.
   bool is_anywhere() const { return failover == "manual" && regions.empty(); }
+  /// The spec names no place of the layout for the store, so any loss of a place might take it.
+  bool is_unplaced() const {
+    if (is_anywhere() || (is_region_free && failover != "manual" && regions.size() != 1)) return false;
+    return regions.empty() || (regions[0] == "far" && (regions.size() == 1 || failover == "manual"));
+  }
   bool is_touched(const Names& lost) const {
-    return is_anywhere() || std::ranges::any_of(regions, [&](const std::string& name) {
+    return is_anywhere() || is_unplaced() || std::ranges::any_of(regions, [&](const std::string& name) {
              return std::ranges::any_of(zones_of(name), [&](const std::string& zone) { return is_lost(zone, lost); });
            });
   }
@@ -144,8 +150,13 @@ struct DrawnStore {
     return states.contains(State::stops) && states.size() > 1 ? State::may_stop : *states.rbegin();
   }
 
+  bool has_whole_region(const Names& lost) const {
+    return std::ranges::any_of(Names{"r0", "r1", "r2"}, [&](const std::string& name) { return is_lost(name, lost); });
+  }
+
   State by_force(const Names& lost) const {
     if (!is_touched(lost)) return State::works;
+    if (is_unplaced()) return id == "storage" && !has_whole_region(lost) ? State::works : State::unknown;
     if (failover == "manual" || (failover == "automatic" && !votes)) return with_primary(lost);
     const auto left = std::ranges::count_if(regions, [&](const std::string& name) { return !is_lost(name, lost); });
     if (votes ? 2 * left <= std::ssize(regions) : left == 0) return State::stops;
@@ -226,6 +237,13 @@ TEST_CASE("what the promise of a failover depends on is a condition") {
   const json far = reported(kManaged + "regions = [\"fra.a\", \"us-east-1\"]\n" + kAutomatic);
   CHECK(far["verdict"]["zone"] == "recovers");
   CHECK(has(far["only_if"].dump(), "the loss spares the database in us-east-1"));
+}
+
+TEST_CASE("a database outside the layout is unknown, until the spec has its location") {
+  const std::string spec = kManaged + kAutomatic + "regions = ['us-east-1']\n";
+  CHECK(reported(spec)["verdict"]["zone"] == "unknown");
+  CHECK(has(told({"lint", "-"}, spec), "add that location to the spec, with a zone that has `workers = 0`"));
+  CHECK(reported(spec + "[us-east-1.a]\nworkers = 0\n")["goals"][0]["met"] == true);
 }
 
 TEST_CASE("a misspelt place makes the verdict not known, with a hint") {

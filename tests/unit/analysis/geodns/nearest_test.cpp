@@ -46,7 +46,8 @@ const std::string kSpec =
     "a = { managers = 1, workers = 1, nodes = [{ hostname = \"lb1\", role = \"loadbalancer\", public = "
     "\"198.51.100.7\" }] }\n"
     "b = { managers = 1, loadbalancer = 1 }\n"
-    "[us.iad]\nlocation = { lat = 39.0, lon = -77.5 }\na = { managers = 1, loadbalancer = 1 }\n"
+    "[us.iad]\nlocation = { lat = 39.0, lon = -77.5 }\na = { managers = 1, nodes = [{ hostname = 'lb2', role = "
+    "'loadbalancer', public = '198.51.100.8' }] }\n"
     "[us.none]\nlocation = { lat = 48.8, lon = 2.3 }\na = { workers = 1 }\n"
     "[ap.sin]\na = { loadbalancer = 1 }\n";
 

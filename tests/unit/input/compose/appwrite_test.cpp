@@ -26,6 +26,7 @@ const std::string kHosts = "[cluster]\nname = \"shop\"\n[fra]\na = { services = 
 const std::string kApi = R"(services:
   api:
     image: appwrite/appwrite:1.9.6
+    # swarmplan: allow volume-left-behind because only the settings are tested
     volumes: ["uploads:/storage/uploads"]
     environment:
       _APP_DB_ADAPTER: ${_APP_DB_ADAPTER:-mariadb}

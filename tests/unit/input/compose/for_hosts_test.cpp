@@ -111,9 +111,10 @@ TEST_CASE("load balancers that have no port to forward to are not said to serve 
     return run({command, hosts.folder.file("cluster.toml"), "--format", "json"}).out;
   };
   for (const char* command : {"lint", "report"}) {
-    for (const char* closed : {"", "ports: ['127.0.0.1:80:80']", "ports: ['80']", "ports: ['80:80/udp']",
-                               "ports: ['${PORT}:80']", "ports: ['80:80'], scale: 0"})
+    for (const char* closed :
+         {"", "ports: ['80']", "ports: ['80:80/udp']", "ports: ['${PORT}:80']", "ports: ['80:80'], scale: 0"})
       CHECK_MESSAGE(has(output(closed, command), "loadbalancer-unanswered"), closed);
+    CHECK(has(output("ports: ['127.0.0.1:80:80']", command), "only-port-dropped"));
     for (const char* open : {"ports: ['80:80']", "ports: ['${PORT:-80}:80']", "ports: ['80:80'], scale: '${COUNT}'"})
       CHECK_MESSAGE(!has(output(open, command), "loadbalancer-unanswered"), open);
     CHECK(!has(output("network_mode: host", command, "[network]\nown_balancer = true\n"), "loadbalancer-unanswered"));

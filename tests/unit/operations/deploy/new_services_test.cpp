@@ -14,11 +14,11 @@ Service database_as(const std::string& name, const std::string& volume) {
 }  // namespace
 
 TEST_CASE_FIXTURE(DeployCase, "a new database needs a pin, because its volume may be on some node already") {
-  ask({database()});
+  ask({database()}).with_local_data = {"db"};
   CHECK(way_out() == "unpinned:shop_db");
-  ask({database().on("n2")});
+  ask({database().on("n2")}).with_local_data = {"db"};
   CHECK(refusals() == "");
-  ask({database()});
+  ask({database()}).with_local_data = {"db"};
   nodes.erase("n2");
   nodes.erase("n3");
   CHECK(refusals() == "");

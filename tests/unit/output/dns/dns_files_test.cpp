@@ -52,7 +52,7 @@ TEST_CASE("a region without IPv4 is left out, and AAAA records need IPv6 everywh
       "[ap.nrt]\nlocation = { lat = 35, lon = 140 }\nendpoint = \"lb.example.net\"\na = { workers = 1 }\n";
   const std::string gdnsd = file_of(spec, "gdnsd-config"), powerdns = file_of(spec, "powerdns-zone");
   for (const std::string& text : {gdnsd, powerdns})
-    CHECK(has(text, "Left out: ap.nrt has no numeric address, ap.sin has no IPv4 address, ap.syd has no location."));
+    CHECK(has(text, "Left out: ap.sin has no IPv4 address, ap.nrt has no numeric address, ap.syd has no location."));
   CHECK(has(gdnsd, "eu.fra => { addrs_v4 => [192.0.2.1], addrs_v6 => [2001:db8::1] }"));
   CHECK(has(gdnsd, "FR => [eu.fra, us.iad]"));
   CHECK_FALSE(has(gdnsd, "ap.sin,"));

@@ -79,8 +79,9 @@ TEST_CASE("the documents' layout in detail: the figures, and what to do, with ho
   CAPTURE(text);
   CHECK(says(text, "The layout has 2 groups, 4 regions, 8 zones and 100 nodes."));
   CHECK(says(text, "The Swarm has 12 managers and needs 7, so 5 may be down. 11 managers would tolerate as many."));
-  CHECK(says(text, "The Swarm loses its quorum if any of these sets of three zones fails: "
-                   "eu.north.az-3, eu.south.az-1 and us.east.az-1;"));
+  CHECK(says(text,
+             "The Swarm loses its quorum if any of these sets of three zones fails: "
+             "eu.north.az-3, eu.south.az-1 and us.east.az-1;"));
   CHECK(says(text, "If the network between \"us\" and \"eu\" is partitioned, neither side keeps the quorum."));
   CHECK(contains(text, "`docker node ls` on a manager says: The swarm does not have a leader."));
   CHECK(says(text,
@@ -168,14 +169,14 @@ TEST_CASE("one manager, two managers, none") {
   CHECK_FALSE(contains(one, "--force-new-cluster"));
   CHECK_FALSE(says(one.substr(0, one.find("What to change")), "survive"));
   const std::string two = details({{"r.a", 1, 0, 1}, {"r.b", 1, 0, 1}});
-  CHECK(
-      says(two, "THE SWARM LOSES ITS QUORUM IF r-a-manager-1 OR r-b-manager-1 FAILS: "
-                "1 of 2 managers is left, and 2 are needed."));
+  CHECK(says(two,
+             "THE SWARM LOSES ITS QUORUM IF r-a-manager-1 OR r-b-manager-1 FAILS: "
+             "1 of 2 managers is left, and 2 are needed."));
   CHECK(says(two, "1 manager would tolerate as many."));
   CHECK(says(two, "Only if it is lost permanently, on the other: docker swarm init"));
   const std::string none = details({{"r.a", 0, 1, 1}, {"r.b", 0, 0, 1}, {"r.c", 0, 0, 1}});
   CHECK(contains(none, "NO MANAGERS, SO NO SWARM"));
-  CHECK(says(none, "Add one manager in each of r.a, r.b and r.c."));
+  CHECK(says(none, "Run 3 managers: 1 in r.a, 1 in r.b and 1 in r.c;"));
 }
 
 TEST_CASE("one node and one zone are not reported as surviving") {

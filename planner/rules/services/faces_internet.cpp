@@ -1,4 +1,4 @@
-#include "planner/rules/services/exposure.hpp"
+#include "planner/rules/services/faces_internet.hpp"
 
 #include <algorithm>
 #include <optional>

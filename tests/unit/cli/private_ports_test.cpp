@@ -1,0 +1,83 @@
+// The data port of a database, a cache or a queue stays off the Internet, unless its owner says that it may be public.
+#include <doctest/doctest.h>
+
+#include "tests/support/given_stack.hpp"
+#include "tests/support/repository.hpp"
+
+namespace cli::test::private_ports_test {
+namespace {
+
+const std::string kWorkers = "[fra.a]\nmanagers = 3\nworkers = 2\n";
+const std::string kSwarm = kWorkers + "loadbalancer = 2\n";
+const std::string kHosts = "[fra.a]\nservices = 2\nloadbalancer = 2\n";
+
+struct Project : GivenStack {
+  Project() : GivenStack("") {}
+
+  void write(const std::string& layout, const std::string& port, const std::string& comment = "") const {
+    folder.write("cluster.toml", "stack.compose = 'stack.yml'\n" + layout);
+    folder.write("stack.yml", "services:\n  web: {image: 'web:1', ports: ['443:443']}\n  cache:\n    image: redis:7\n" +
+                                  comment + "\n    ports: [" + port + "]\n");
+  }
+
+  /// Returns true if the plan lets clients through the load balancers to the port of Redis.
+  static bool is_open() {
+    const std::string firewall = planner::test::read_file("plan/firewall.sh");
+    const std::size_t begin = firewall.find("    loadbalancer)");
+    REQUIRE(begin != std::string::npos);
+    return has(firewall.substr(begin, firewall.find(";;", begin) - begin), "6379");
+  }
+};
+
+}  // namespace
+
+TEST_CASE_FIXTURE(Project, "a published data port stops a plan that has load balancers") {
+  for (const std::string& layout : {kSwarm, kHosts})
+    for (const char* port : {"'6379:6379'", "'16379:6379'", "{target: 6379, published: 6379}"}) {
+      INFO(layout, port);
+      write(layout, port);
+      CHECK(run({"plan"}).code == 1);
+      CHECK(has(words({"lint"}), "anybody on the Internet could connect to it [port-misread]"));
+    }
+  write(kWorkers, "'6379:6379'");
+  CHECK(run({"plan"}).code == 0);
+  CHECK(has(words({"lint"}), "warning: services.cache publishes port 6379"));
+}
+
+TEST_CASE_FIXTURE(Project, "the address 0.0.0.0 opens a data port, and an allow comment keeps it private") {
+  for (const std::string& layout : {kSwarm, kHosts}) {
+    INFO(layout);
+    write(layout, "'0.0.0.0:6379:6379'");
+    REQUIRE(run({"plan"}).code == 0);
+    CHECK(is_open());
+    write(layout, "'6379:6379'", "    # swarmplan: allow port-misread because only the office reaches the nodes");
+    REQUIRE(run({"plan"}).code == 0);
+    CHECK_FALSE(is_open());
+  }
+  CHECK_FALSE(has(planner::test::read_file("plan/haproxy.sh"), "6379"));
+}
+
+TEST_CASE_FIXTURE(Project, "comments, settings and baselines that name database-on-mesh still open") {
+  write(kSwarm, "'6379:6379'", "    # swarmplan: allow database-on-mesh because only the office reaches the nodes");
+  CHECK(run({"plan"}).code == 0);
+  CHECK(run({"lint"}).code == 0);
+
+  write(kSwarm + "[lint]\nignore = ['database-on-mesh']\n", "'6379:6379'");
+  CHECK(run({"lint"}).code == 0);
+  CHECK(run({"plan"}).code == 1);  // Only a comment lets a stack pass.
+
+  write(kSwarm, "'6379:6379'");
+  folder.write("known.txt", "database-on-mesh\tstack.yml\tservices.cache.ports.6379:6379\n");
+  CHECK(run({"lint", "--baseline", "known.txt", "--strict-baseline"}).code == 0);
+}
+
+TEST_CASE_FIXTURE(Project, "an allow comment that has expired lets no stack pass") {
+  const std::string comment = "    # swarmplan: allow port-misread because it moves soon until ";
+  write(kSwarm, "'6379:6379'", comment + "2999-01-01");
+  CHECK(run({"stack"}).code == 0);
+  write(kSwarm, "'6379:6379'", comment + "2020-01-01");
+  for (const char* command : {"plan", "stack", "lint"}) CHECK_MESSAGE(run({command}).code == 1, command);
+  CHECK(run({"stack", "--values"}).code == 1);
+}
+
+}  // namespace cli::test::private_ports_test
