@@ -22,9 +22,9 @@ module(planner/input/live USES layout tables HOT json_values)
 module(planner/input/intake USES live HOT around_content large_dump)
 module(planner/input/traefik USES docker catalogue)
 module(planner/input/stackfile USES traefik HOT key_shapes)
-module(planner/input/compose USES stackfile)
 file(GLOB SYSTEM_FILES CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} planner/input/systems/known/*.cpp)
 module(planner/input/systems USES stackfile HOTTEST nested_settings program_settings whole_words SOURCES ${SYSTEM_FILES})
+module(planner/input/compose USES systems)
 
 # What is true of a Cluster: the facts.
 module(planner/analysis/quorum USES model HOT counting overlap)

@@ -205,10 +205,9 @@ Advice on_dns(const ProposalContext& context) {
             .alternative = "or give each edge a second `home` that the same loss spares",
             .details = "a check with a path fails at an edge without a home, so DNS sends its clients elsewhere"};
   if (context.cause == Cause::no_answer)
-    return {.action = "add a load balancer in another location that DNS may give to every client",
+    return {.action = "give another location a load balancer that is in the DNS records, with a public IPv4 address",
             .details =
-                "DNS gives only load balancers with a public address, in regions that have a `location`, and "
-                "keeps the users of [residency] in its locations"};
+                "DNS gives only regions that have a `location`, and keeps the users of [residency] in its locations"};
   if (context.cause == Cause::no_failover)
     return {"set the `port` of `check` under [dns] to one that a service publishes"};
   if (context.cause == Cause::name_servers) return {"add a DNS server in another location to `servers` under [dns]"};

@@ -31,7 +31,7 @@ inline bool has_many_idle_managers(const model::Cluster& cluster) {
 
 inline std::string idle_managers_sentence() {
   return fmt::format(
-      "The managers run no tasks, because the spec has a worker. To let them, write this under [stack]: {}",
+      "The managers run no tasks, because the spec has a worker. To let them, add this to the table [stack]: {}",
       kLineForActiveManagers);
 }
 

@@ -214,12 +214,16 @@ std::vector<std::string> local_uses_of(const model::Storage& storage) {
 
 bool keeps_files_in_volumes(const model::Cluster& cluster, const stackfile::Stack& stack) {
   const stackfile::DataPlaces places(stack);
+  const bool has_swarm = cluster.control == model::Control::centralized;
   const auto has_volume = [&](const model::Service& service) {
     const catalogue::Product* product = catalogue::product_served(service);
+    if (product != nullptr && product->role != catalogue::Role::application) return false;
     const stackfile::KeptData data = places.of(service);
-    return (product == nullptr || !product->is_store()) && data.reach != stackfile::DataReach::none && !data.unmounted;
+    // Without a Swarm nothing keeps the files on one host, so they must be on storage that all share.
+    return !data.unmounted &&
+           (has_swarm ? data.reach != stackfile::DataReach::none : data.reach == stackfile::DataReach::all);
   };
-  return cluster.control == model::Control::centralized && std::ranges::any_of(stack.services, has_volume);
+  return std::ranges::any_of(stack.services, has_volume);
 }
 
 Part database_part(const model::Cluster& cluster, Application& application) {
@@ -274,9 +278,10 @@ Part storage_part(const model::Cluster& cluster, const stackfile::Stack& stack, 
                      cluster.live ? "a snapshot shows no storage outside the Swarm" : "the spec has no [storage]");
   const catalogue::StorageDriver* driver = catalogue::find_storage_driver(cluster.storage->driver);
   if (!local_uses_of(*cluster.storage).empty()) {
-    if (cluster.control == model::Control::decentralized)
+    const bool has_volumes = keeps_files_in_volumes(cluster, stack);
+    if (!has_volumes && cluster.control == model::Control::decentralized)
       return on_each_service_host(std::move(part), cluster.topology, application);
-    if (!keeps_files_in_volumes(cluster, stack))
+    if (!has_volumes)
       return unchecked(std::move(part), Coverage::unknown,
                        "no service has a volume for the files that stay on its node");
     if (driver != nullptr && driver->local)

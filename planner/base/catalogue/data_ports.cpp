@@ -26,12 +26,16 @@ bool is_chosen_port(const model::Service& service, const std::string& number) {
 
 }  // namespace
 
-bool is_private_port(const model::Service& service, const model::PortMapping& port) {
-  const Product* product = port.may_be_public || !port.target ? nullptr : product_served(service);
+bool is_data_port(const model::Service& service, const model::PortMapping& port) {
+  const Product* product = port.target ? product_served(service) : nullptr;
   if (product == nullptr || product->data_ports.empty()) return false;
   for (int offset = 0; offset < port.count; ++offset)
     if (has_name(product->data_ports, std::to_string(*port.target + offset))) return true;
   return is_chosen_port(service, std::to_string(*port.target));
+}
+
+bool is_private_port(const model::Service& service, const model::PortMapping& port) {
+  return !port.may_be_public && is_data_port(service, port);
 }
 
 bool is_port_for_clients(const model::Service& service, const model::PortMapping& port) {

@@ -5,7 +5,10 @@
 
 namespace planner::catalogue {
 
-/// Returns true if the port leads to the data of a known product, and the user has not said that it may be public.
+/// Returns true if the port leads to the data of a known product.
+bool is_data_port(const model::Service& service, const model::PortMapping& port);
+
+/// Returns true for a data port, unless the user has said that it may be public.
 bool is_private_port(const model::Service& service, const model::PortMapping& port);
 
 /// Returns true if load balancers forward the port, and DNS may check it: it is a public TCP port with a fixed number.

@@ -108,8 +108,14 @@ void print_key(std::string_view key, std::size_t indent, std::string& out) {
 
 bool is_block(const YamlValue& value) { return !value.items.empty() || !value.entries.empty(); }
 
+void print_comment(const YamlField& entry, std::size_t indent, std::string& out) {
+  for (const std::string& line : entry.comment) out.append(indent, ' ') += "# " + yaml_comment(line) + "\n";
+}
+
+/// The comment of an item's first key stands above the dash.
 void print_collection(const YamlValue& value, std::size_t indent, bool first_line_begun, std::string& out) {
   for (const YamlValue& item : value.items) {
+    if (!first_line_begun && !item.entries.empty()) print_comment(item.entries.front(), indent, out);
     if (!std::exchange(first_line_begun, false)) out.append(indent, ' ');
     out += "- ";
     if (is_block(item))
@@ -118,7 +124,7 @@ void print_collection(const YamlValue& value, std::size_t indent, bool first_lin
       print_inline(item, out);
   }
   for (const YamlField& entry : value.entries) {
-    for (const std::string& line : entry.comment) out.append(indent, ' ') += "# " + yaml_comment(line) + "\n";
+    if (!first_line_begun) print_comment(entry, indent, out);
     if (!std::exchange(first_line_begun, false)) out.append(indent, ' ');
     print_key(entry.key, indent, out);
     out += is_block(entry.value) ? '\n' : ' ';

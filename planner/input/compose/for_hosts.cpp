@@ -6,7 +6,6 @@
 #include <set>
 #include <utility>
 
-#include "planner/base/catalogue/served_product.hpp"
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/docker/rival_keys.hpp"
 #include "planner/base/docker/short_syntax.hpp"
@@ -15,6 +14,7 @@
 #include "planner/input/compose/steps.hpp"
 #include "planner/input/stackfile/read_service.hpp"
 #include "planner/input/stackfile/service_tree.hpp"
+#include "planner/input/systems/side_services.hpp"
 
 namespace planner::compose {
 namespace {
@@ -72,14 +72,14 @@ LocalPorts drop_local_ports(Conversion& scratch, yaml::YamlValue& root) {
 
 /// Compose does not restart a container by default, so one round of reboots would end the application.
 void restart_by_default(yaml::YamlValue& written, std::span<const model::Service> services) {
-  std::set<std::string> awaited;
+  std::set<std::string> jobs = systems::jobs_without_restart(services);
   for (const yaml::YamlField& service : written.entries)
-    for (const model::Text& name : stackfile::read_awaited(service.value)) awaited.insert(*name);
+    for (const model::Text& name : stackfile::read_awaited(service.value)) jobs.insert(*name);
   for (const model::Service& service : services) {
     yaml::YamlValue& keys = yaml::mapping_in(written, service.name);
     const yaml::YamlValue* deploy = keys.get("deploy");
     if (keys.find("restart") != nullptr || (deploy != nullptr && deploy->find("restart_policy") != nullptr)) continue;
-    if (!model::is_run_once(service) && !awaited.contains(service.name) && !catalogue::only_prepares_files(service))
+    if (!model::is_run_once(service) && !jobs.contains(service.name))
       yaml::set(keys, "restart", yaml::new_text(stackfile::compose_restart_of(std::nullopt), keys));
   }
 }

@@ -428,8 +428,12 @@ bool holds_data_of_product(const model::Service& service, const model::Mount& mo
   if (std::ranges::any_of(paths, is_below_mount)) return true;
   if (is_beside_database(mount)) return false;
   const Product* product = catalogue::product_served(service);
-  const bool may_be_anywhere = folder.path.empty() || folder.mounted != DataFolder::Mounted::yes;
-  return std::ranges::any_of(paths, is_above_mount) || (product != nullptr && product->is_store() && may_be_anywhere);
+  if (std::ranges::any_of(paths, is_above_mount)) return true;
+  if (product == nullptr || !product->is_store()) return false;
+  if (!folder.path.empty()) return folder.mounted != DataFolder::Mounted::yes;
+  // The catalogue has no folder for this store, so only the name of the target can tell.
+  const std::string target = text::lower_case(*mount.target);
+  return target.find("data") != std::string::npos || target.ends_with(product->id);
 }
 
 std::vector<std::string> folders_to_mount(const DataFolder& folder) {

@@ -162,8 +162,9 @@ void follow_data_folder(const model::Service& service, bool has_place, KeptData&
 bool is_beside_database(const model::Mount& mount) {
   const std::string target = text::lower_case(*mount.target);
   return target.starts_with("/etc/") ||
-         std::ranges::any_of(std::array{"backup", "dump", "initdb", "archive", "script", "/conf"},
-                             [&](const char* word) { return target.find(word) != std::string::npos; });
+         std::ranges::any_of(
+             std::array{"backup", "dump", "initdb", "archive", "script", "/conf", "/cert", "/ssl", "/tls"},
+             [&](const char* word) { return target.find(word) != std::string::npos; });
 }
 
 bool is_bind(const model::Mount& mount) {

@@ -162,6 +162,20 @@ bool asks_for_requests(const model::Service& service, const std::string& proxy) 
          });
 }
 
+std::set<std::string> jobs_without_restart(std::span<const model::Service> services) {
+  std::vector<model::Service> never_restarted(services.begin(), services.end());
+  std::vector<NamedService> named;
+  for (model::Service& service : never_restarted) {
+    service.restart.emplace().condition = model::Text("none", service.where);
+    named.push_back({&service});
+  }
+  const VolumeUsers users = count_volume_users(named);
+  std::set<std::string> jobs;
+  for (const NamedService& each : named)
+    if (!is_store(*each.service) && runs_once(each, users)) jobs.insert(each.service->name);
+  return jobs;
+}
+
 void mark_side_services(std::span<const NamedService> services, std::vector<model::ServiceRole>& roles) {
   const VolumeUsers users = count_volume_users(services);
   std::set<std::string> depended_on;

@@ -3,7 +3,9 @@
 #include <fmt/ranges.h>
 
 #include <map>
+#include <set>
 
+#include "planner/base/catalogue/data_ports.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/last_day.hpp"
@@ -97,6 +99,20 @@ yaml::YamlValue with_update_notes(yaml::YamlValue tree, const UpdateNotes& notes
   return tree;
 }
 
+/// The long form of a port has no address, so a comment keeps what 0.0.0.0 has said about a data port.
+void mark_public_ports(yaml::YamlValue& tree, const model::Cluster& cluster) {
+  std::set<text::SourceRange> ports;
+  for (const model::Service& service : cluster.services)
+    for (const model::PortMapping& port : service.ports)
+      if (port.may_be_public && catalogue::is_data_port(service, port)) ports.insert(port.where);
+  if (ports.empty()) return;
+  for (yaml::YamlField& service : yaml::mapping_in(tree, "services").entries)
+    if (yaml::YamlValue* list = yaml::value_in(service.value, "ports"))
+      for (yaml::YamlValue& port : list->items)
+        if (!port.entries.empty() && ports.contains(port.where))
+          port.entries.front().comment = {"swarmplan: allow port-misread because its source has the address 0.0.0.0"};
+}
+
 }  // namespace
 
 std::string emit_judged_stack(const report::Report& report) {
@@ -106,6 +122,7 @@ std::string emit_judged_stack(const report::Report& report) {
 Yaml emit_stack_yaml(const report::Report& report) {
   WrittenStack written = written_stack(report.facts);
   const Yaml comments = comment_block(head(report.facts, written));
+  mark_public_ports(written.tree, report.facts.cluster);
   return comments + yaml_document(with_update_notes(std::move(written.tree), update_notes(report.facts.cluster)));
 }
 

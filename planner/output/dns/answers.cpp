@@ -32,7 +32,9 @@ std::string addresses_of(const geodns::Entrance& entrance) {
 }
 
 std::string paragraph(const std::string& sentences) {
-  return text::join(text::wrap(sentences, text::kPageWidth), "\n") + "\n";
+  std::string lines;
+  for (const std::string& line : text::wrap(sentences, text::kPageWidth)) lines += line + "\n";
+  return lines;
 }
 
 std::vector<std::string> ids_of(const model::Topology& topology, const std::vector<model::PlaceIndex>& places) {

@@ -110,7 +110,7 @@ In a decentralized plan every service host runs Docker Compose, so nothing above
 
 - `build` is left out: the hosts pull images. Overlay networks become bridges, and `env_file` becomes `environment`.
   External secrets and configs are errors. One with `environment` takes its variable only from `plan/.env`.
-- A service without a restart policy gets `unless-stopped`, unless it runs once.
+- A service without a restart policy gets `unless-stopped`, unless it runs once or looks like a job, such as a migration. Write `restart: "no"` for any other job.
 - Variables come from the spec's env files and the shell. Compose takes the others from `plan/.env`, which every host gets. Set the
   variable of a port only in an env file of the spec, because load balancers and firewalls are otherwise planned for its default. They do
   not open a port that is bound to one address. `services.sh` stops if the `.env` on a host sets such a variable, or if the ports differ from the plan.

@@ -22,6 +22,11 @@ std::string folder_inside(const model::Service& service, const model::Mount& mou
                                                       : "";
 }
 
+/// Forks, such as MySQL and MariaDB, have the same port and write to the same files.
+std::string_view family_of(const catalogue::Product& product) {
+  return product.data_ports.empty() ? product.id : product.data_ports.front();
+}
+
 }  // namespace
 
 std::vector<SoleFiles> sole_files_of(const model::Service& service, const stackfile::DataPlaces& places,
@@ -46,7 +51,7 @@ std::vector<SoleFiles> sole_files_of(const model::Service& service, const stackf
     found.push_back({.mount = &mount,
                      .name = volume.empty() ? "the path " + text::shortened(source.location)
                                             : "the volume " + text::shortened(volume),
-                     .key = fmt::format("{} {}", product->id, files),
+                     .key = fmt::format("{} {}", family_of(*product), files),
                      .is_shared = stackfile::stated_reach(service).value_or(reach) == stackfile::DataReach::all,
                      .has_template = source.has_template()});
   }

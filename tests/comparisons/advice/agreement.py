@@ -58,6 +58,12 @@ def judged(*inputs):
     return report
 
 
+def unpinned_services(stack):
+    """Grafana is a tool, which is required only in a stack without an application."""
+    services = stack["services"]
+    return [key for key in stack["volumes"] if "deploy" not in services[key] and (key == "db" or "web" not in services)]
+
+
 class Swarm:
     def __init__(self, seed):
         self.chance = chance = random.Random(seed)
@@ -73,8 +79,7 @@ class Swarm:
                 self.listed[name]["services"] = {key: {"per_zone": 1} for key in content["services"]
                                                  if key in ("web", "cache")}
         self.spec("listed.toml", stacks=self.listed)
-        self.unpinned = [name for name, content in self.stacks.items()
-                         if any("deploy" not in content["services"][key] for key in content["volumes"])]
+        self.unpinned = [name for name, content in self.stacks.items() if unpinned_services(content)]
         if self.unpinned:
             self.allow_unpinned()
         self.report = run_json("report", "listed.toml")
@@ -89,9 +94,10 @@ class Swarm:
         same("stopped stacks", {f"{name}.yml" for name in self.unpinned}, stops)
         run("plan", "listed.toml", codes=(1,))
         assert not pathlib.Path("plan").exists(), "a plan that stops has written files"
-        mount = "    - type: volume\n"
-        for file in stops:
-            write(file, pathlib.Path(file).read_text().replace(mount, f"    {LEFT_BEHIND}\n{mount}"))
+        for name in self.unpinned:
+            for key in unpinned_services(self.stacks[name]):
+                mount, file = f"    - type: volume\n      source: {key}\n", f"{name}.yml"
+                write(file, pathlib.Path(file).read_text().replace(mount, f"    {LEFT_BEHIND}\n{mount}"))
 
     def spec(self, name, **tables):
         return write(name, toml_of({**self.layout, "goals": self.goals, **tables}))

@@ -16,17 +16,15 @@ SHOP, EDGES = HERE / "shop.toml", EXAMPLES / "edge/network.toml"
 LAYOUTS = [SHOP, EDGES, EXAMPLES / "three-zones.toml"]
 DESKTOP, TABLET, PHONE = (1280, 800), (900, 700), (390, 844)
 
-# Clicks each button on top of the earlier ones, and returns those that have moved some button.
+# Clicks each button on top of the earlier ones, and returns those that have moved some button in the window.
 MOVERS = """() => {
   const buttons = [...document.querySelectorAll("button[data-ref]")];
-  const corners = () => buttons.map((each) => {
-    const { x, y } = each.getBoundingClientRect();
-    return [Math.round(x + scrollX), Math.round(y + scrollY)];
-  }).join();
-  const before = corners();
+  const corners = () => buttons.flatMap((each) => [each.getBoundingClientRect().x, each.getBoundingClientRect().y]);
   const moves = (button) => {
+    button.scrollIntoView({ block: "center" });
+    const before = corners();
     button.click();
-    return corners() !== before;
+    return corners().some((value, index) => Math.abs(value - before[index]) > 1);
   };
   const alone = buttons.filter((button) => [moves(button), moves(button)].includes(true));
   return [...alone, ...buttons.toReversed().filter(moves)].map((button) => button.dataset.ref);
@@ -38,6 +36,12 @@ CUT_VERDICTS = """() => [...document.querySelectorAll("button[data-ref]")].filte
   button.click();
   return cut;
 }).map((button) => button.dataset.ref)"""
+BANNER_AFTER = """(places) => {
+  for (const place of places) document.querySelector(`button[data-ref="${place}"]`).click();
+  return document.querySelector("#verdict").innerText;
+}"""
+TABLE_FITS = """() => document.querySelector(".losses table").getBoundingClientRect().right <=
+  document.querySelector(".losses").getBoundingClientRect().right"""
 CENTRE = """(selector) => {
   const { x, y, width, height } = document.querySelector(selector).getBoundingClientRect();
   return [x + width / 2, y + height / 2];
@@ -80,6 +84,19 @@ class Page(unittest.TestCase):
                 with self.subTest(layout=layout.name, size=size):
                     self.open(size, layout)
                     self.assertEqual(self.browser.evaluate(CUT_VERDICTS), [])
+
+    def test_the_banner_says_what_simulate_says_first(self):
+        centralized, with_edges = EXAMPLES / "documents/centralized.toml", EXAMPLES / "edge/cluster.toml"
+        for layout, places, words in [(EDGES, ["us.nyc"], "edge_rtt"), (centralized, ["eu.north"], "heartbeat"),
+                                      (with_edges, ["eu.fra", "us.iad"], "11 edges")]:
+            with self.subTest(layout=layout.name):
+                self.open(DESKTOP, layout)
+                self.assertIn(words, self.browser.evaluate(BANNER_AFTER, places))
+
+    def test_the_table_of_losses_shows_all_its_columns(self):
+        for width in 1280, 1920:
+            self.open((width, 800), EDGES)
+            self.assertTrue(self.browser.evaluate(TABLE_FITS), width)
 
     def test_a_second_click_on_the_same_spot_restores_the_node(self):
         node = '[data-ref="db-1"]'

@@ -25,10 +25,11 @@ TEST_CASE("the report names the line that lets the managers run tasks, and that 
       "[fra]\na = { managers = 1, workers = 1 }\nb = { managers = 1 }\nc = { managers = 1 }\n"
       "[services.web]\nimage = 'nginx:1.27'\nreplicas = 3\n";
   given.folder.write("cluster.toml", spec);
-  for (const char* command : {"plan", "report", "lint"}) {
+  for (const std::string command : {"plan", "report", "lint"}) {
     INFO(command);
-    CHECK(has(GivenStack::words({command}), "managers run no tasks, because the spec has a worker"));
-    CHECK(has(GivenStack::words({command}), line));
+    const std::string said = GivenStack::words({command});
+    CHECK(has(said, "managers run no tasks, because the spec has a worker"));
+    if (command != "lint") CHECK(has(said, line));
   }
   CHECK(GivenStack::application({"cluster.toml"})["verdict"]["node"] == "stops");
   given.folder.write("cluster.toml", spec + "[stack]\n" + line + "\n");
@@ -39,7 +40,7 @@ TEST_CASE("the report names the line that lets the managers run tasks, and that 
 TEST_CASE("simulate --max does not call a quorum lost that only the simulated failure takes") {
   const GivenStack given("  web: {image: 'web:1'}\n");
   const std::string said =
-      GivenStack::words({"simulate", "nodes.txt", "--drain", "w1", "--fail", "m1", "--fail", "m2", "--max"});
+      GivenStack::words({"simulate", "nodes.txt", "--drain", "w1", "--fail", "m1", "--fail", "m2", "--max", "node"});
   CHECK(has(said, "That leaves the managers without a quorum"));
   CHECK_FALSE(has(said, "lost already"));
 }

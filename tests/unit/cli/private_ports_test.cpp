@@ -7,9 +7,11 @@
 namespace cli::test::private_ports_test {
 namespace {
 
-const std::string kWorkers = "[fra.a]\nmanagers = 3\nworkers = 2\n";
-const std::string kSwarm = kWorkers + "loadbalancer = 2\n";
-const std::string kHosts = "[fra.a]\nservices = 2\nloadbalancer = 2\n";
+const std::string kWorkers =
+    "[fra.a]\nmanagers = { count = 1, address = ['10.0.0.1'] }\nworkers = { count = 1, address = ['10.0.0.2'] }\n";
+const std::string kBalancer = "loadbalancer = { count = 1, address = ['10.0.0.3'] }\n";
+const std::string kSwarm = kWorkers + kBalancer;
+const std::string kHosts = "[fra.a]\nservices = { count = 1, address = ['10.0.0.2'] }\n" + kBalancer;
 
 struct Project : GivenStack {
   Project() : GivenStack("") {}
@@ -57,14 +59,21 @@ TEST_CASE_FIXTURE(Project, "the address 0.0.0.0 opens a data port, and an allow 
   CHECK_FALSE(has(planner::test::read_file("plan/haproxy.sh"), "6379"));
 }
 
+TEST_CASE_FIXTURE(Project, "the written stack keeps that a data port may be public") {
+  write(kSwarm, "'0.0.0.0:6379:6379'");
+  folder.write("written.yml", run({"stack"}).out);
+  folder.write("nodes.toml", kSwarm);
+  const std::string said = words({"lint", "nodes.toml", "written.yml"});
+  CHECK_MESSAGE(!has(said, "port-misread"), said);
+}
+
 TEST_CASE_FIXTURE(Project, "comments, settings and baselines that name database-on-mesh still open") {
   write(kSwarm, "'6379:6379'", "    # swarmplan: allow database-on-mesh because only the office reaches the nodes");
   CHECK(run({"plan"}).code == 0);
   CHECK(run({"lint"}).code == 0);
 
   write(kSwarm + "[lint]\nignore = ['database-on-mesh']\n", "'6379:6379'");
-  CHECK(run({"lint"}).code == 0);
-  CHECK(run({"plan"}).code == 1);  // Only a comment lets a stack pass.
+  CHECK(run({"lint"}).code == 1);  // The settings are valid, but whoever ignored that hint has not accepted an error.
 
   write(kSwarm, "'6379:6379'");
   folder.write("known.txt", "database-on-mesh\tstack.yml\tservices.cache.ports.6379:6379\n");

@@ -27,7 +27,10 @@ TEST_CASE_FIXTURE(Project, "without a Swarm, a server restarts after a reboot, a
     return has(planner::test::read_file("plan/compose.yml"), "unless-stopped");
   };
   CHECK(restarts("web: {image: 'web:1'}"));
+  CHECK(restarts("worker: {image: 'web:1', command: sidekiq}"));
   CHECK_FALSE(restarts("web: {image: 'web:1', restart: 'no'}"));
+  CHECK_FALSE(restarts("schema: {image: 'web:1', command: 'rails db:migrate'}"));
+  CHECK_FALSE(restarts("buckets: {image: minio/mc, entrypoint: 'mc mb store/files'}"));
   CHECK_FALSE(restarts("web: {image: 'web:1', deploy: {restart_policy: {condition: on-failure}}}"));
   CHECK_FALSE(
       restarts("schema: {image: 'web:1'}\n"
@@ -40,7 +43,7 @@ TEST_CASE_FIXTURE(Project, "a config with a password becomes a secret at the sam
   folder.write("settings.ini", "colour = blue\n");
   CHECK_FALSE(has(words({"stack"}), "secrets:"));
   folder.write("settings.ini", "password = hunter2hunter2\n");
-  CHECK(has(words({"stack"}), "secrets: - target: /settings source: settings"));
+  CHECK(has(words({"stack"}), "secrets: - source: settings target: /settings"));
   CHECK_FALSE(has(words({"stack"}), "configs:"));
 }
 
@@ -81,6 +84,14 @@ TEST_CASE_FIXTURE(Project, "a client of a database, and a database in a tmpfs, s
 
 TEST_CASE_FIXTURE(Project, "local files on several nodes, and data outside its residency, stop a plan") {
   write("web: {image: 'web:1'}", "[storage]\ndriver = 'local'\n[fra.a]\nservices = 6\n");
+  CHECK(has(words({"plan"}), "allow storage-local-on-several-nodes"));
+  write("web: {image: 'web:1', volumes: ['/mnt/nfs/files:/files'], deploy: {labels: [swarmplan.data=all]}}",
+        "[storage]\ndriver = 'local'\n[fra.a]\nservices = 6\n");
+  CHECK(run({"plan"}).code == 0);
+  write(
+      "web: {image: 'web:1'}\n  graphs: {image: grafana/grafana, volumes: ['graphs:/var/lib/grafana']}\n"
+      "volumes: {graphs: {}}",
+      "[storage]\ndriver = 'local'\n" + kSwarm);
   CHECK(has(words({"plan"}), "allow storage-local-on-several-nodes"));
   write("web: {image: 'web:1'}",
         "[residency]\ndata = ['eu']\n[database]\nengine = 'postgresql'\nregions = ['us.iad']\n"

@@ -67,7 +67,10 @@ TEST_CASE("a plan is up to date from every working folder") {
   const TemporaryFolder folder;
   std::filesystem::create_directories(folder.path / "infra");
   folder.write("infra/cluster.toml", kSpec);
-  folder.write("infra/shop-stack.yml", stack_of("web", "    volumes: [\"/srv/data:/data\"]\n"));
+  folder.write("infra/shop-stack.yml",
+               stack_of("web",
+                        "    # swarmplan: allow volume-left-behind because a backup restores it\n"
+                        "    volumes: [\"data:/data\"]\nvolumes: { data: {} }\n"));
   const WorkingFolder top(folder.path);
   const Outcome planned = run({"plan", "infra/cluster.toml", "-o", "infra/plan"});
   const std::string report = run({"report", "infra/cluster.toml"}).out;

@@ -92,8 +92,7 @@ TEST_CASE_FIXTURE(Project, "a service stops if its data is local and several nod
   expect("db: {" + kPostgres + kRows + ", deploy: {placement: {constraints: [node.id == abc]}}}", kNone);
   expect("db: {" + kPostgres + kRows + ", deploy: {labels: [swarmplan.data=disposable]}}", kNone);
   expect("db: {" + kPostgres + kRows + ", deploy: {replicas: 0}}", kNone);
-  expect("dump: {" + kPostgres + kRows + ", command: pg_dump shop, deploy: {restart_policy: {condition: none}}}",
-         kNone);
+  expect("dump: {" + kPostgres + kRows + ", command: pg_dump shop, deploy: {labels: [swarmplan.once=true]}}", kNone);
   expect("web: {image: 'example/web:1', volumes: ['/srv/data:/data']}", kNone);
   expect("web: {image: 'example/web:1', volumes: ['data:/data:ro']}", kNone);
 }
@@ -113,6 +112,7 @@ TEST_CASE_FIXTURE(Project, "data that must last stops without a mount") {
   CHECK(severity_alone("data-folder-not-mounted") == "error");
   expect("db: {" + kPostgres + ", volumes: ['data:/var/lib/postgresql'], deploy: {" + kPin + "}}", kUnmounted);
   expect("git: {image: 'gitea/gitea:1.22'}", kUnmounted);
+  expect("db: {" + kPostgres + ", tmpfs: [/var/lib/mysql]}", kUnmounted);
 
   expect("db: {" + kPostgres + ", deploy: {labels: [swarmplan.data=disposable]}}", kNone);
   expect("db: {" + kPostgres + ", volumes: [{type: tmpfs, target: /var/lib/postgresql/data}]}", kNone);
@@ -156,6 +156,18 @@ TEST_CASE_FIXTURE(Project, "two stacks stop if their servers write to the same f
   };
   for (const char* source : {"named", "/srv/pg", "./pgdata"}) CHECK_MESSAGE(stops_with(source), source);
   CHECK_FALSE(stops_with("own"));
+}
+
+TEST_CASE_FIXTURE(Project, "a fork writes to the same files, and a folder of certificates is no data") {
+  const auto pinned = [](const std::string& name, const std::string& image, const std::string& mount) {
+    return name + ": {image: '" + image + "', volumes: ['" + mount + "'], deploy: {" + kPin + "}}";
+  };
+  expect(pinned("old", "redis:7", "data:/data") + "\n  " + pinned("new", "valkey/valkey:8", "data:/data"), kTwice);
+  expect(
+      pinned("one", "apache/kafka", "/srv/jmx:/opt/jmx") + "\n  " + pinned("two", "apache/kafka", "/srv/jmx:/opt/jmx"),
+      kNone);
+  expect("broker: {image: apache/kafka, volumes: ['/srv/certs:/certs']}", kNone);
+  expect("broker: {image: apache/kafka, volumes: ['/srv/kafka:/var/lib/kafka/data']}", kUnpinned);
 }
 
 TEST_CASE_FIXTURE(Project, "start-first stops for every product that allows only one writer") {

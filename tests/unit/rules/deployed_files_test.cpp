@@ -265,7 +265,7 @@ TEST_CASE("databases for one writer") {
   CHECK(database("mysql:8", "").empty());
   CHECK(database("cockroachdb/cockroach:v25.1.0", "replicas: 3, ") == twice);
   CHECK(database("mongo:7", "replicas: 3, ", "    command: mongod --replSet rs\n") ==
-        Rules{"data-quorum-on-one-node", "database-run-twice", "update-restarts-all-members"});
+        Rules{"data-quorum-on-one-node", "update-restarts-all-members", "database-run-twice"});
 }
 
 TEST_CASE("the cure of an unknown key names the place that knows it") {

@@ -99,7 +99,7 @@ TEST_CASE("addresses that clients cannot use") {
   }
   CHECK(reported("", fra + region("par", kParis, "172.32.0.1")).empty());
   CHECK(reported("", fra + region("par", kParis, "2001:db8::1")) ==
-        Rules{"address-family-missing", "application-lost-with-domain"});
+        Rules{"application-lost-with-domain", "address-family-missing"});
 }
 
 TEST_CASE("counted load balancers have no address yet: that is no finding") {

@@ -87,9 +87,13 @@ text::Finding unless_env_file(text::Finding finding) {
 /// The owner wants a folder in memory to start empty.
 bool has_data_in_memory(const model::Service& service, const stackfile::DataFolder& folder,
                         const yaml::YamlValue& written) {
-  const auto covers = [&](const std::string& entry) {  // A custom image may have the folder of any release.
+  const catalogue::Product* product = catalogue::product_served(service);
+  const auto covers = [&](const std::string& entry) {
     const std::string path = entry.substr(0, entry.find(':'));
-    return path.starts_with('/') && (catalogue::lies_under(folder.path, path) || stackfile::is_folder_of_store(path));
+    // A custom image may have the folder of any release.
+    const auto is_its_folder = [&](const catalogue::Layout& layout) { return layout.folder == path; };
+    return path.starts_with('/') && (catalogue::lies_under(folder.path, path) ||
+                                     (product != nullptr && std::ranges::any_of(product->layouts, is_its_folder)));
   };
   const auto is_in_memory = [&](const model::Mount& mount) { return mount.type == "tmpfs" && covers(*mount.target); };
   const yaml::YamlValue* paths = written.get("tmpfs");

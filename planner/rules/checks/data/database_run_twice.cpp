@@ -162,14 +162,14 @@ class EarlierWriters {
   }
 
   /// Servers on different nodes may each have a volume of that name. Without a layout, other constraints suggest that.
-  bool may_meet(const model::Service& one, const model::Service& other, const SoleFiles& files) const {
+  bool may_meet(const model::Service& one, const model::Service& other, const SoleFiles& files) {
     if (one.where == other.where && one.stack == other.stack) return false;  // They are the zones of one service.
     if (files.is_shared ||
         std::ranges::is_permutation(model::values_of(one.constraints), model::values_of(other.constraints)))
       return true;
     if (in_.judged == nullptr) return false;
-    stackfile::EligibleNodes nodes(in_.layout.topology);
-    const stackfile::Eligible &own = nodes.of(one), &theirs = nodes.of(other);
+    if (!nodes_) nodes_.emplace(in_.layout.topology);
+    const stackfile::Eligible &own = nodes_->of(one), &theirs = nodes_->of(other);
     return own.undecided.empty() && theirs.undecided.empty() && capacity::common_nodes(own.runs, theirs.runs) > 0;
   }
 
@@ -187,6 +187,7 @@ class EarlierWriters {
 
   const FileAndLayout& in_;
   std::map<std::string, std::vector<const model::Service*>> by_files_;
+  std::optional<stackfile::EligibleNodes> nodes_;
   bool has_other_stacks_ = false;
 };
 

@@ -106,7 +106,7 @@ std::string fix_for(const FileAndLayout& in, std::size_t index, const LocalData&
   const auto volume = std::ranges::find(in.stack.volumes, *local.mount->source, &stackfile::StackObject::key);
   std::string others;
   if (!local.data.path.empty() || (volume != in.stack.volumes.end() && volume->external))
-    others = "If every node reaches it, write all in place of disposable. ";
+    others = R"(If every node reaches it, the value is "all". )";
   else if (has_several_tasks(service) && !systems::must_write_alone(service))
     others = "For tasks on several nodes, use storage that all nodes share. ";
   if (has_several_tasks(service) && systems::is_store(service))

@@ -37,7 +37,8 @@ extern const RulePage page;  // dns_provider_without_file.md
 extern const Rule rule{
     .name = "dns-provider-without-file",
     .severity = text::Severity::warning,
-    .harm = model::Harm::none,
+    .harm = model::Harm::reach,
+    .only_if = "you create the DNS records for which the plan has no file",
     .page = page,
     .check = check,
 };

@@ -285,7 +285,7 @@ TEST_CASE("every loss of one or two places does to a database or a bucket what b
 
 TEST_CASE("a database or a bucket makes the verdict worse only by a loss that takes one of its places") {
   int same = 0, worse = 0;
-  for (int seed = 1; seed <= cases(150); ++seed) {
+  for (int seed = 1; seed <= cases(260); ++seed) {
     const DrawnStore drawn(seed);
     INFO(drawn.layout, drawn.table);
     const json without = reported(drawn.layout), with = reported(drawn.layout + drawn.table);

@@ -26,7 +26,6 @@ const std::string kHosts = "[cluster]\nname = \"shop\"\n[fra]\na = { services = 
 const std::string kApi = R"(services:
   api:
     image: appwrite/appwrite:1.9.6
-    # swarmplan: allow volume-left-behind because only the settings are tested
     volumes: ["uploads:/storage/uploads"]
     environment:
       _APP_DB_ADAPTER: ${_APP_DB_ADAPTER:-mariadb}
@@ -38,6 +37,9 @@ const std::string kApi = R"(services:
   mariadb: {image: "mariadb:10.11", profiles: [local], container_name: old-db}
 volumes: {uploads: {}}
 )";
+
+/// Keeps the local uploads of kApi from stopping its stack.
+const std::string kWithSharedUploads = kSwarm + "[services.api]\ndata = \"all\"\n";
 
 std::string output(const std::string& command, const std::string& spec, const std::string& compose) {
   const TemporaryFolder folder;
@@ -55,7 +57,8 @@ bool has(const std::string& text, const std::string& part) { return text.find(pa
 
 TEST_CASE("the database of the spec replaces the defaults for one machine") {
   const std::string stack = output(
-      "stack", kSwarm + "[database]\nengine = \"postgresql\"\nhost = \"db.example\"\nport = 6432\nuser = \"app\"\n",
+      "stack",
+      kWithSharedUploads + "[database]\nengine = \"postgresql\"\nhost = \"db.example\"\nport = 6432\nuser = \"app\"\n",
       kApi);
   for (const char* line :
        {"_APP_DB_ADAPTER=postgresql", "_APP_DB_HOST=db.example", "_APP_DB_PORT=6432", "_APP_DB_USER=app",
@@ -63,17 +66,17 @@ TEST_CASE("the database of the spec replaces the defaults for one machine") {
     CHECK_MESSAGE(has(stack, line), line);
   CHECK_FALSE(has(stack, "mariadb"));
   const std::string joined =
-      output("stack", kSwarm + "[database]\nengine = \"mysql\"\nhost = \"db.example:3307\"\n", kApi);
+      output("stack", kWithSharedUploads + "[database]\nengine = \"mysql\"\nhost = \"db.example:3307\"\n", kApi);
   CHECK(has(joined, "_APP_DB_HOST=db.example"));
   CHECK(has(joined, "_APP_DB_PORT=3307"));
 }
 
 TEST_CASE("a host that the spec lacks is required at deploy time, unless the default is the stack's own database") {
-  const std::string stack = output("stack", kSwarm + "[database]\nengine = \"cockroachdb\"\n", kApi);
+  const std::string stack = output("stack", kWithSharedUploads + "[database]\nengine = \"cockroachdb\"\n", kApi);
   CHECK(has(stack, "_APP_DB_HOST=${_APP_DB_HOST:?"));
   CHECK(has(stack, "_APP_DB_PORT=${_APP_DB_PORT:-26257}"));
   CHECK(has(stack, "_APP_DB_USER=${_APP_DB_USER:-user}"));
-  const std::string running = kSwarm + "[services.mariadb]\ndata = \"disposable\"\n[database]\n";
+  const std::string running = kWithSharedUploads + "[services.mariadb]\ndata = \"disposable\"\n[database]\n";
   CHECK(has(output("stack", running + "engine = \"mariadb\"\n", kApi), "${_APP_DB_HOST:-mariadb}"));
   CHECK(has(output("stack", running + "engine = \"mariadb\"\nhosting = \"managed\"\n", kApi), "${_APP_DB_HOST:?"));
   CHECK(has(output("stack", running + "engine = \"postgresql\"\n", kApi), "${_APP_DB_HOST:?"));
