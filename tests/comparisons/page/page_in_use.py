@@ -88,7 +88,7 @@ class Page(unittest.TestCase):
     def test_the_banner_says_what_simulate_says_first(self):
         centralized, with_edges = EXAMPLES / "documents/centralized.toml", EXAMPLES / "edge/cluster.toml"
         for layout, places, words in [(EDGES, ["us.nyc"], "edge_rtt"), (centralized, ["eu.north"], "heartbeat"),
-                                      (with_edges, ["eu.fra", "us.iad"], "11 edges")]:
+                                      (with_edges, ["eu.fra", "us.iad"], "which reach no home")]:
             with self.subTest(layout=layout.name):
                 self.open(DESKTOP, layout)
                 self.assertIn(words, self.browser.evaluate(BANNER_AFTER, places))

@@ -1,6 +1,8 @@
 // The data port of a database, a cache or a queue stays off the Internet, unless its owner says that it may be public.
 #include <doctest/doctest.h>
 
+#include <regex>
+
 #include "tests/support/given_stack.hpp"
 #include "tests/support/repository.hpp"
 
@@ -27,7 +29,8 @@ struct Project : GivenStack {
     const std::string firewall = planner::test::read_file("plan/firewall.sh");
     const std::size_t begin = firewall.find("    loadbalancer)");
     REQUIRE(begin != std::string::npos);
-    return has(firewall.substr(begin, firewall.find(";;", begin) - begin), "6379");
+    const std::regex from_everywhere("\n +tcp dport [^\n]*6379");
+    return std::regex_search(firewall.substr(begin, firewall.find(";;", begin) - begin), from_everywhere);
   }
 };
 

@@ -29,7 +29,7 @@ TEST_CASE_FIXTURE(Project, "without a Swarm, a server restarts after a reboot, a
   CHECK(restarts("web: {image: 'web:1'}"));
   CHECK(restarts("worker: {image: 'web:1', command: sidekiq}"));
   CHECK_FALSE(restarts("web: {image: 'web:1', restart: 'no'}"));
-  CHECK_FALSE(restarts("schema: {image: 'web:1', command: 'rails db:migrate'}"));
+  CHECK_FALSE(restarts("schema: {image: 'web:1', command: 'manage.py migrate'}"));
   CHECK_FALSE(restarts("buckets: {image: minio/mc, entrypoint: 'mc mb store/files'}"));
   CHECK_FALSE(restarts("web: {image: 'web:1', deploy: {restart_policy: {condition: on-failure}}}"));
   CHECK_FALSE(

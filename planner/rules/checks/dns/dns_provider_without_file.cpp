@@ -9,7 +9,7 @@ namespace planner::rules::dns_provider_without_file {
 namespace {
 
 std::vector<text::Finding> check(const Facts& facts) {
-  if (!facts.dns) return {};
+  if (!facts.cluster.dns) return {};
   std::vector<text::Finding> findings;
   for (const std::string& provider : facts.cluster.dns->providers) {
     const std::string_view known = geodns::known_provider(provider);
