@@ -7,6 +7,7 @@
 #include "planner/base/catalogue/product.hpp"
 #include "planner/base/catalogue/served_product.hpp"
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/word_list.hpp"
 
 namespace planner::catalogue {
 namespace {

@@ -40,7 +40,8 @@ function judgeFailure(facts, hosts, targets) {
   const shares = facts.dns && sharesAfter(facts.dns, loss, edges);
   const blockedBy = blockersOf(facts.parts, outcomes);
   const dataLost = facts.parts.map((part) => (targets.length > 0 ? dataLostOf(after, part, loss) : null));
-  const balancers = hosts.flatMap((host, number) => (host.role === 1 ? [{ nodes: host.nodes, up: !loss.hosts[number] }] : []));
+  const balancers = hosts.flatMap((host, number) =>
+    (host.role === 1 ? [{ nodes: host.nodes, up: !loss.hosts[number] }] : []));
   const { clients } = after;
   return { loss, partition, split, managers, outcomes, blockedBy, dataLost, edges, shares, clients, balancers };
 }

@@ -117,7 +117,8 @@ function partRows(facts, judged) {
     const { part, state, cutOff } = outcome;
     if (part.kind === "swarm" || part.member || !(part.required || part.optional)) return [];
     const apart = cutOff && { may_stop: "may be cut off", stops: "cut off" }[state];
-    const hasEdges = part.kind === "entry" && state === "works" && judged.edges.length > 0 && judged.balancers.length > 0;
+    const hasEdges =
+      part.kind === "entry" && state === "works" && judged.edges.length > 0 && judged.balancers.length > 0;
     const row = {
       id: `${part.kind}:${part.id}`,
       name: { entry: "Ingress", database: "Database", storage: "Storage" }[part.kind] || part.id,

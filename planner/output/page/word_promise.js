@@ -5,7 +5,9 @@
 
 /** @type {(facts: Facts, failed: string[]) => {missed: string[], unchecked: string[]}} */
 function goalsOf({ missedGoals, otherGoals }, failed) {
-  if (failed.length === 1 && Object.hasOwn(missedGoals, failed[0])) return { missed: missedGoals[failed[0]], unchecked: [] };
+  if (failed.length === 1 && Object.keys(missedGoals).includes(failed[0])) {
+    return { missed: missedGoals[failed[0]], unchecked: [] };
+  }
   return { missed: [], unchecked: failed.length === 0 ? [] : otherGoals };
 }
 
@@ -47,6 +49,8 @@ function promiseOf(facts, judged, failed) {
   if (clients.state === "recovers")
     sentences.push(`Within ${Math.ceil(clients.seconds)} s, DNS drops ${edgesWords(clients.edges)}.`);
   if (failed.length > 0) sentences.push(conditionWords(facts, judged));
-  if (unchecked.length > 0) sentences.push(`Not checked for this choice: ${listed(unchecked)}. Run swarmplan simulate.`);
+  if (unchecked.length > 0) {
+    sentences.push(`Not checked for this choice: ${listed(unchecked)}. Run swarmplan simulate.`);
+  }
   return { missesGoal: missed.length > 0, sentences: sentences.filter(Boolean) };
 }

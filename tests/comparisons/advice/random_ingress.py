@@ -1,9 +1,9 @@
 """random_ingress.py SWARMPLAN RUNS [FIRST-SEED]: checks that a goal which is met holds for the files that are written.
 
-Each run makes regions with random kinds of load balancers, a service with a random form of port, and perhaps a database.
-If the goal is met, no finding may say that such a loss stops the application. After each such loss, a client with only
-IPv4 must get from gdnsd.conf an address that is up, whose firewall admits the port, and behind which a task can run.
-`dns resolve` must give that address too. The test reads the files itself, and no result of the evaluator.
+Each run makes regions with random kinds of load balancers, a service with a random form of port, and perhaps a
+database. If the goal is met, no finding may say that such a loss stops the application. After each such loss, a client
+with only IPv4 must get from gdnsd.conf an address that is up, whose firewall admits the port, and behind which a task
+can run. `dns resolve` must give that address too. The test reads the files itself, and no result of the evaluator.
 """
 import json
 import pathlib
@@ -16,8 +16,9 @@ from spec_files import run_seeds
 
 REGIONS = {"fra": (50.1, 8.7), "iad": (38.9, -77.5), "sgp": (1.35, 103.8)}
 BALANCERS = ["ipv4"] * 6 + ["both", "ipv6", "private", "name", "none"]
-PORTS = {"mesh": ["443:8443"], "every address": ["0.0.0.0:443:8443"], "both families": ["0.0.0.0:443:8443", "[::]:443:8443"],
-         "range": ["443-444:8443-8444"], "long": [{"target": 8443, "published": 443}], "loopback": ["127.0.0.1:443:8443"],
+PORTS = {"mesh": ["443:8443"], "every address": ["0.0.0.0:443:8443"],
+         "both families": ["0.0.0.0:443:8443", "[::]:443:8443"], "range": ["443-444:8443-8444"],
+         "long": [{"target": 8443, "published": 443}], "loopback": ["127.0.0.1:443:8443"],
          "host": [{"target": 8443, "published": 443, "mode": "host"}]}
 SERVICES = ["replicas = 6", "replicas = 6", "global = true", "per_zone = 1", "global = true\non = 'loadbalancer'"]
 DATABASES = ["", "", "", "hosting = 'self'", "hosting = 'self'\nhost = '10.0.0.2'", "hosting = 'managed'",
@@ -31,7 +32,8 @@ def random_zone(choose, region, zone, has_swarm):
     net = f"10.{list(REGIONS).index(region)}.{'ab'.index(zone)}"
     host = 10 * list(REGIONS).index(region) + "ab".index(zone) + 1
     ipv4, ipv6, kind = f"198.51.100.{host}", f"2001:db8::{host}", choose.choice(BALANCERS)
-    nodes = [f"{{ role = '{'worker' if has_swarm else 'service'}', hostname = 'w-{region}-{zone}', address = '{net}.2' }}"]
+    role = "worker" if has_swarm else "service"
+    nodes = [f"{{ role = '{role}', hostname = 'w-{region}-{zone}', address = '{net}.2' }}"]
     if has_swarm and zone == "a":
         nodes.append(f"{{ role = 'manager', hostname = 'm-{region}', address = '{net}.1' }}")
     public = {"ipv4": [ipv4], "both": [ipv4, ipv6], "ipv6": [ipv6], "private": []}.get(kind)
@@ -56,7 +58,8 @@ def write_project(choose, level, has_swarm):
             text += line
             zones[address] = f"{region}.{zone}"
     zones.pop(None, None)
-    pathlib.Path("cluster.toml").write_text(text + (f"[services.web]\n{choose.choice(SERVICES)}\n" if has_swarm else ""))
+    text += f"[services.web]\n{choose.choice(SERVICES)}\n" if has_swarm else ""
+    pathlib.Path("cluster.toml").write_text(text)
     web = {"image": "registry.example/web:1", "ports": choose.choice(list(PORTS.values()))}
     pathlib.Path("compose.yml").write_text(json.dumps({"services": {"web": web}}, indent=1))
     return zones
@@ -72,8 +75,9 @@ def balancers_have_port(has_swarm):
     for service in yaml.safe_load(pathlib.Path("plan/stack.yml").read_text())["services"].values():
         deploy = service["deploy"]
         is_on_balancers = "node.labels.role == loadbalancer" in deploy.get("placement", {}).get("constraints", [])
+        is_on_each_balancer = is_on_balancers and deploy["mode"] == "global"
         for port in service.get("ports", []):
-            if port["published"] == 443 and (port["mode"] == "ingress" or (is_on_balancers and deploy["mode"] == "global")):
+            if port["published"] == 443 and (port["mode"] == "ingress" or is_on_each_balancer):
                 return True
     return False
 

@@ -23,7 +23,8 @@ BOUND = {"driver_opts": {"type": "none", "o": "bind", "device": "/srv/data"}}
 # Each form has its source, the definition of its volume, and where it is certainly local.
 MOUNTS = {"volume": ("data", {}, "anywhere"), "named volume": ("data", {"name": "shop_data"}, "anywhere"),
           "local driver": ("data", {"driver": "local"}, "anywhere"),
-          "external volume": ("data", {"external": True}, "at the folder"), "bound volume": ("data", BOUND, "at the folder"),
+          "external volume": ("data", {"external": True}, "at the folder"),
+          "bound volume": ("data", BOUND, "at the folder"),
           "path": ("/srv/data", None, "at the folder"), "relative path": ("./data", None, "at the folder"),
           "home": ("~/data", None, "at the folder"), "home variable": ("${HOME}/data", None, "at the folder"),
           "nfs": ("data", NFS, "nowhere"), "shared path": ("/mnt/pool/data", None, "nowhere")}

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "planner/base/catalogue/served_product.hpp"
 #include "planner/base/catalogue/service_product.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/toml_text/print_toml.hpp"
