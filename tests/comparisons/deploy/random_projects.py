@@ -67,7 +67,7 @@ class Project:
         keys = {"environment": self.environment(),
                 "command": pick([["run", pick(FORMS)], "run --tag ${TAG:-0} '${MODE}'"]),
                 "ports": [pick(ports) if name == "web" else "9000:${PORT:-90}"],
-                "volumes": [pick(["${DATA:-./rows}:/data", "${DATA:-rows}:/data:ro", "./logs:/logs"])],
+                "volumes": [pick(["${DATA:-./rows}:/var/log/rows", "${DATA:-rows}:/data:ro", "./logs:/logs"])],
                 "deploy": {"replicas": pick([2, "${COUNT:-3}"])},
                 "env_file": [] if self.is_plain else ["web.env"]}
         kept = {key: value for key, value in keys.items() if self.chance.random() < 0.7}

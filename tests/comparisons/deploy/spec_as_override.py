@@ -91,8 +91,10 @@ def check(case):
             results = {"an override file": (of_spec, planned_service(folder, SWARM, ["base.yml", "over.yml"])),
                        "Compose": (of_spec, planned_service(folder, SWARM, ["merged.yml"]))}
             if key not in ("build", "labels", "replicas", "restart"):  # See "Without a Swarm" in docs/compose.md.
-                results["Compose on the hosts"] = (planned_service(folder, HOSTS, ["base.yml"], line),
-                                                   composed_service(folder, "base.yml", "over.yml"))
+                composed = composed_service(folder, "base.yml", "over.yml")
+                if "restart_policy" not in (composed.get("deploy") or {}):
+                    composed.setdefault("restart", "unless-stopped")
+                results["Compose on the hosts"] = (planned_service(folder, HOSTS, ["base.yml"], line), composed)
         except AssertionError as error:
             return [f"{line} over {earlier}: {error}"]
     return [f"{line} over {earlier}: {name} is {one.get(name)}, but with {what} {other.get(name)}"

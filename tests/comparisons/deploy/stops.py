@@ -89,9 +89,9 @@ class Converted(OnSwarm):
         named = {"data": {"name": "shared_data"}}
         self.swarm.deploy("production", {"db": database(PIN)}, volumes=named)
         self.shop(sections={"volumes": named}, db=database(PIN))
-        self.stops(r"shop_db and production_db would both write to the volume\s+shared_data")
-        self.shop(sections={"volumes": named}, db=database("node.hostname == n2"))
-        self.passes()
+        self.stops("both write to the volume shared_data")
+        self.swarm.deploy("shop", {"db": with_deploy(database(PIN), replicas=0)}, volumes=named)
+        self.stops("shop_db and production_db would both write to the volume shared_data")
 
     def test_a_port_with_an_address(self):
         self.shop(cache={**CACHE, "ports": ["${BIND}:6379:6379"]})

@@ -11,7 +11,7 @@ ROWS = "/var/lib/postgresql/data"
 
 class Refusals(StackCase):
     def test_mounts_that_an_update_has_sorted(self):
-        self.write(web=service(volumes=["data:/data", "/etc/passwd:/users:ro"]))
+        self.write(web=service(deploy=on("a"), volumes=["data:/data", "/etc/passwd:/users:ro"]))
         self.deploy(0)
         self.deploy(0, says="unchanged")
         lab.docker("service", "update", "--quiet", "--label-add", "by=hand", f"{self.stack}_web")

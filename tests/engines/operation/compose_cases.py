@@ -1,6 +1,5 @@
 """compose_cases.py SWARMPLAN [UNITTEST-OPTION...]: deploys Compose files whose settings Swarm runs differently from
 Compose. Run it with in_lab."""
-import re
 
 import lab
 from stack_case import StackCase, main, service
@@ -74,9 +73,8 @@ class LikeCompose(StackCase):
 
     def test_secret_of_a_variable(self):
         self.write({"secrets": {"key": {"environment": "KEY"}}}, web=service(secrets=["key"]))
-        command = re.search("printf .*", self.deploy(1))[0]
-        self.expect(0, "sh", "-c", command, shell={"KEY": "two words"})
-        self.deploy(0)
+        self.deploy(1, says="Give the variable KEY a value")
+        self.deploy(0, shell={"KEY": "two words"})
         self.assertEqual(lab.inside(self.tasks()[0], "cat /run/secrets/key; echo ."), "two words.")
 
 

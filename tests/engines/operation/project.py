@@ -2,13 +2,16 @@
 written."""
 import dataclasses
 import pathlib
-
+import re
 import yaml
 
 import lab
 from lab import REGISTRY
 
 FOLDERS = {"postgres": "/var/lib/postgresql/data", "mongo": "/data/db", "files": "/srv/uploads"}
+# The uploads start without a pin, so that a deploy has to ask for one before it replaces their task.
+UPLOADS = re.compile(r"^.*:/srv/uploads$", re.MULTILINE)
+ALLOWED_UPLOADS = r"    # swarmplan: allow volume-left-behind because the pin comes later\n\g<0>"
 RUNS = lab.HOME / "runs"  # All nodes see this folder.
 
 
@@ -86,7 +89,7 @@ class Project:
                        for each in own if each.volume}
             services = {each.key: each.written() for each in own} | (self.jobs if stack == "data" else {})
             content = {"version": "3.8", "services": services, "volumes": volumes}
-            pathlib.Path(f"{stack}.yml").write_text(yaml.safe_dump(content))
+            pathlib.Path(f"{stack}.yml").write_text(UPLOADS.sub(ALLOWED_UPLOADS, yaml.safe_dump(content)))
         migration = job(["sh", "-c", f"echo {self.schema} >>/runs/log; sleep 2"], volumes=[f"{RUNS}:/runs"])
         pathlib.Path("schema.yml").write_text(yaml.safe_dump({"services": {"migrate": migration}}))
         pathlib.Path("prod.env").write_text(f"TAG={self.tag}\n")

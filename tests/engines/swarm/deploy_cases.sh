@@ -183,7 +183,8 @@ case_interruptions() {
 
 # store STACK VOLUME LABELLED-NODES [CONSTRAINT [SERVICE]]
 store() {
-  stack db.yml "$(service "${5-db}" 'sleep 9999' "placement: {constraints: [${4-node.labels.db == true}]}, \
+  stack db.yml '  # swarmplan: allow volume-left-behind because only the deploy is to ask for a pin' \
+    "$(service "${5-db}" 'sleep 9999' "placement: {constraints: [${4-node.labels.db == true}]}, \
 update_config: {monitor: 1s, delay: 0s}" "volumes: ['$2:/data']")" "volumes: {$2: {}}"
   spec "name = \"$1\"" "labels = { \"db=true\" = [$3] }" '[stack]' 'compose = "db.yml"'
 }
