@@ -1,6 +1,5 @@
 """compose_cases.py SWARMPLAN [UNITTEST-OPTION...]: deploys Compose files whose settings Swarm runs differently from
 Compose. Run it with in_lab."""
-
 import lab
 from stack_case import StackCase, main, service
 
