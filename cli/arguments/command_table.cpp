@@ -517,7 +517,7 @@ void add_deploy(Options& options, Arguments& arguments) {
        {.choices = {"always", "changed", "never"}}});
   options.push_back({"--allow", &deploy.allowed, "WHAT",
                      "Accept a risk that a refusal names: swarm, data:SERVICE, unpinned:SERVICE, down:SERVICE, "
-                     "new:STACK or network:NAME; repeatable"});
+                     "job:SERVICE, new:STACK or network:NAME; repeatable"});
   options.push_back({"--timeout",
                      &deploy.timeout,
                      "SECONDS",

@@ -48,10 +48,10 @@ std::set<std::string> checked_allowances(const std::vector<std::string>& values)
   for (const std::string& value : values) {
     const auto has_name_after = [&](std::string_view kind) { return value.starts_with(kind) && value != kind; };
     if (value != "swarm" &&
-        std::ranges::none_of(std::array{"data:", "unpinned:", "down:", "new:", "network:"}, has_name_after))
+        std::ranges::none_of(std::array{"data:", "unpinned:", "down:", "job:", "new:", "network:"}, has_name_after))
       throw Error(ExitCode::bad_input,
-                  fmt::format("--allow takes swarm, data:SERVICE, unpinned:SERVICE, down:SERVICE, new:STACK or "
-                              "network:NAME, and not {}{}",
+                  fmt::format("--allow takes swarm, data:SERVICE, unpinned:SERVICE, down:SERVICE, job:SERVICE, "
+                              "new:STACK or network:NAME, and not {}{}",
                               value, kIfRemoved));
   }
   return {values.begin(), values.end()};

@@ -41,7 +41,7 @@ std::string unsent_services(const std::map<int, std::vector<const deploy::Servic
   std::string line = "These services wait for the job, and were not deployed:";
   for (const auto& [number, services] : stages)
     for (const deploy::ServiceChange* service : services)
-      if (service->is_sent()) line += " " + service->name();
+      if (service->is_sent() && service->action != Action::remove) line += " " + service->name();
   return line;
 }
 
@@ -78,19 +78,23 @@ std::vector<Problem> Rollout::compare_secrets() {
   return problems;
 }
 
-/// Sends the objects, and removes services. That frees its ports and its volumes for the others.
-std::optional<Problem> Rollout::prepare_stack(const deploy::StackChanges& stack) {
+std::optional<Problem> Rollout::send_objects(const deploy::StackChanges& stack) {
   for (const deploy::ObjectChange& object : stack.objects) {
     if (object.action == Action::none || object.action == Action::remove) continue;
     show(fmt::format("{} {}", verb_of(object.action), object.object().shown()));
     if (std::optional<Problem> problem = sender_.send(object)) return problem;
   }
-  for (const deploy::ServiceChange& service : stack.services)
-    if (service.action == Action::remove)
-      if (std::optional<Problem> problem = send_service(service)) return problem;
-  for (const deploy::ServiceChange& service : stack.services)
-    if (service.action == Action::remove)
-      if (std::optional<Problem> problem = sender_.await_removal(*service.running, options_.timeout)) return problem;
+  return std::nullopt;
+}
+
+/// Waits until their tasks have stopped, which frees their ports and their volumes for the others.
+std::optional<Problem> Rollout::remove_services(const Services& stage) {
+  for (const deploy::ServiceChange* service : stage)
+    if (service->action == Action::remove)
+      if (std::optional<Problem> problem = send_service(*service)) return problem;
+  for (const deploy::ServiceChange* service : stage)
+    if (service->action == Action::remove)
+      if (std::optional<Problem> problem = sender_.await_removal(*service->running, options_.timeout)) return problem;
   return std::nullopt;
 }
 
@@ -100,10 +104,10 @@ std::optional<RolloutFailure> Rollout::send_stack(const deploy::StackChanges& st
         fmt::format("the deploy of {} has stopped, and may have changed some of its services", stack.stack->name),
         {problem}};
   };
-  if (const std::optional<Problem> problem = prepare_stack(stack)) return stopped_by(*problem);
+  if (const std::optional<Problem> problem = send_objects(stack)) return stopped_by(*problem);
   std::map<int, Services> stages;
-  for (const deploy::ServiceChange* service : services_of({&stack, 1}))
-    stages[stack.stack->stage_of(*service->requested).number].push_back(service);
+  for (const deploy::ServiceChange& service : stack.services)
+    stages[deploy::stage_of_change(stack, service)].push_back(&service);
   Services jobs, dependencies;
   for (auto stage = stages.begin(); stage != stages.end(); ++stage) {
     if (!jobs.empty() && std::ranges::any_of(stage->second, &deploy::ServiceChange::is_sent))
@@ -114,7 +118,9 @@ std::optional<RolloutFailure> Rollout::send_stack(const deploy::StackChanges& st
     // A dependency may in turn need a service of this stage, so only the last wait judges it.
     if (!dependencies.empty() && std::ranges::any_of(stage->second, starts_anew))
       wait_for({&stack, 1}, std::exchange(dependencies, {}), deploy::kShortWatch);
+    if (const std::optional<Problem> problem = remove_services(stage->second)) return stopped_by(*problem);
     for (const deploy::ServiceChange* service : stage->second) {
+      if (service->action == Action::remove) continue;
       if (service->is_sent())
         if (const std::optional<Problem> problem = send_service(*service)) return stopped_by(*problem);
       if (stack.stack->stage_of(*service->requested).is_awaited)

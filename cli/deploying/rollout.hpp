@@ -46,7 +46,8 @@ class Rollout {
   using Stacks = std::span<const planner::deploy::StackChanges>;
   using Services = std::vector<const planner::deploy::ServiceChange*>;
 
-  std::optional<Problem> prepare_stack(const planner::deploy::StackChanges& stack);
+  std::optional<Problem> send_objects(const planner::deploy::StackChanges& stack);
+  std::optional<Problem> remove_services(const Services& stage);
   std::optional<RolloutFailure> send_stack(const planner::deploy::StackChanges& stack);
   std::optional<Problem> send_service(const planner::deploy::ServiceChange& service);
   std::optional<RolloutFailure> wait_for(Stacks stacks, const Services& services, int longest_watch);

@@ -85,7 +85,8 @@ const Text& Service::update_order() const { return update ? update->order : miss
 bool is_run_once(const Service& service) { return service.is_job() || service.label(kOnceLabel) == "true"; }
 
 bool is_scheduled(const Service& service) {
-  return service.mode == "replicated" && service.count() == 0 && service.restart_condition() == "none";
+  return service.mode == "replicated" &&
+         (service.label("swarm.cronjob.enable") == "true" || service.label(kScheduledLabel) == "true");
 }
 
 std::string mode_of(bool global, bool job) {

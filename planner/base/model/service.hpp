@@ -231,8 +231,10 @@ inline constexpr std::string_view kStackLabel = "com.docker.stack.namespace";
 /// Returns true if the service has a job mode, or the label swarmplan.once=true.
 bool is_run_once(const Service& service);
 
-/// Returns true if the service has no replicas and never restarts. It belongs to a scheduler such as swarm-cronjob,
-/// which sets its replicas for each run.
+inline constexpr std::string_view kScheduledLabel = "swarmplan.scheduled";
+
+/// Returns true if a label says that the service belongs to a scheduler such as swarm-cronjob, which sets its replicas
+/// for each run.
 bool is_scheduled(const Service& service);
 
 /// The value of `deploy.mode`.

@@ -20,7 +20,7 @@ namespace {
 
 constexpr std::string_view kLabelKeys[] = {model::kUsesLabel,   model::kOptionalLabel, model::kDataLabel,
                                            model::kQuorumLabel, model::kNeedsLabel,    model::kProductLabel,
-                                           model::kOnceLabel};
+                                           model::kOnceLabel,   model::kScheduledLabel};
 constexpr std::string_view kWrittenByProgram[] = {"swarmplan.files", "swarmplan.policy", stackfile::kLeftOverLabel,
                                                   stackfile::kRecipeLabel};
 constexpr int kMostTypos = 2;
@@ -92,7 +92,7 @@ class LabelChecker {
 
 bool LabelChecker::may_make_worse(const MeantLabel& meant) const {
   if (label_in_effect(meant.key) != nullptr) return false;
-  if (meant.key == model::kOnceLabel) return false;
+  if (meant.key == model::kOnceLabel || meant.key == model::kScheduledLabel) return false;
   if (meant.key == model::kOptionalLabel) return meant.value != "true";
   if (meant.key == model::kDataLabel) return meant.value != "disposable" && meant.value != "all";
   if (meant.key == model::kProductLabel) return true;

@@ -82,6 +82,11 @@ ServiceChange compare_service(const RequestedService& requested, const Request& 
 /// Decides what becomes of all that the request names. It does not look for refusals.
 Changes compare_stacks(const Request& request, const Swarm& swarm, const Lookups& lookups);
 
+/// Returns the number of the stage in which the service is sent. A service is removed at the start of the stage after
+/// the awaited jobs, so that a failed migration leaves the old release running. It goes earlier only for a service
+/// that needs its port or its volume.
+int stage_of_change(const StackChanges& stack, const ServiceChange& change);
+
 /// Returns the networks, secrets and configs that the spec of a service names.
 std::set<ObjectKey> objects_in(const Spec& service);
 

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <nlohmann/json.hpp>
 
 #include "planner/base/text/wording.hpp"
@@ -25,9 +26,10 @@ std::set<std::string> settings_of_network(const Spec& network) {
   return settings;
 }
 
-void check_network(const Check& check, const ObjectChange& network) {
-  const std::set<std::string> wanted = settings_of_network(*network.requested->json);
-  const std::set<std::string> present = settings_of_network(*network.running->json);
+/// Returns clauses such as "is not internal", which follow the name of the network that exists.
+std::vector<std::string> differences_of_network(const Object& requested, const Object& existing) {
+  const std::set<std::string> wanted = settings_of_network(*requested.json);
+  const std::set<std::string> present = settings_of_network(*existing.json);
   std::vector<std::string> clauses;
   for (const std::string& setting : wanted)
     if (const std::size_t equals = setting.find('='); !present.contains(setting))
@@ -35,6 +37,11 @@ void check_network(const Check& check, const ObjectChange& network) {
                                                     : "lacks the requested " + setting.substr(0, equals));
   for (const std::string flag : {"encrypted", "internal", "attachable"})
     if (present.contains(flag) && !wanted.contains(flag)) clauses.push_back("is still " + flag);
+  return clauses;
+}
+
+void check_network(const Check& check, const ObjectChange& network) {
+  const std::vector<std::string> clauses = differences_of_network(*network.requested, *network.running);
   if (clauses.empty()) return;
   const std::string& name = network.object().name;
   check.refuse({"",
@@ -57,22 +64,47 @@ void check_local_network(const Check& check, const RequestedStack& stack, const 
        {}});
 }
 
+/// Swarm does not show the content of a secret, so `compares_content` is false for one that exists.
+bool has_other_definition(const Object& requested, const Object& existing, bool compares_content) {
+  if (requested.kind == "network") return !differences_of_network(requested, existing).empty();
+  const auto differs = [&](const char* keys) {
+    return text_at(*requested.json, keys) != text_at(*existing.json, keys);
+  };
+  return (compares_content && differs("Data")) || differs("Templating/Name") || differs("Driver/Name");
+}
+
+/// The first stack creates the object, and the later one would silently get that.
+void check_new_objects(const Check& check) {
+  std::map<ObjectKey, std::pair<const RequestedStack*, const Object*>> created;
+  for (const StackChanges& stack : check.changes.stacks)
+    for (const ObjectChange& change : stack.objects) {
+      if (change.action != Action::create) continue;
+      const Object& object = *change.requested;
+      const auto [first_stack, first] =
+          created.try_emplace({object.kind, object.name}, stack.stack, &object).first->second;
+      if (has_other_definition(object, *first, true))
+        check.refuse(
+            {"",
+             fmt::format("The stacks {} and {} define the {} differently, and a Swarm has only one of that name.",
+                         first_stack->name, stack.stack->name, object.shown()),
+             "Give one of them another `name:`, or declare it `external` in the later stack."});
+    }
+}
+
 void check_object(const Check& check, const RequestedStack& stack, const ObjectChange& object) {
   if (object.requested == nullptr) return;
   if (object.running == nullptr && object.object().kind == "network")
     check_local_network(check, stack, object.object().name);
   if (object.running == nullptr) return;
   if (object.object().kind == "network") return check_network(check, object);
-  const auto differs = [&](const char* keys) {
-    return text_at(*object.requested->json, keys) != text_at(*object.running->json, keys);
-  };
-  if ((object.object().kind == "config" && differs("Data")) || differs("Templating/Name") || differs("Driver/Name"))
+  if (has_other_definition(*object.requested, *object.running, object.object().kind == "config"))
     check.refuse(other_content(stack, object.object()));
 }
 
 }  // namespace
 
 void check_existing_objects(const Check& check) {
+  check_new_objects(check);
   for (const StackChanges& stack : check.changes.stacks)
     for (const ObjectChange& object : stack.objects) check_object(check, *stack.stack, object);
 }

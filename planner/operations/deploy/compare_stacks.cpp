@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <limits>
 #include <nlohmann/json.hpp>
 
 #include "planner/base/docker/content_name.hpp"
@@ -10,13 +11,19 @@
 namespace planner::deploy {
 namespace {
 
+/// The names in files that are not converted are the user's, also if they end like a digest, as a date does.
+bool is_named_after_content(const Object& requested, const RequestedStack& stack) {
+  return stack.is_converted() && !text_at(*requested.json, "Data").empty() &&
+         !docker::stem_of_name(requested.name).empty();
+}
+
 ObjectChange compare_object(const Object& requested, const RequestedStack& stack, const Swarm& swarm) {
   const auto found = swarm.objects.find({requested.kind, requested.name});
   if (found == swarm.objects.end()) return {&requested, nullptr, Action::create};
   ObjectChange change{&requested, &found->second};
   if (requested.kind == "network") return change;
   if (at(*requested.json, "Labels") != at(*found->second.json, "Labels")) change.action = Action::update;
-  const bool follows_content = stack.is_converted() && !docker::stem_of_name(requested.name).empty();
+  const bool follows_content = is_named_after_content(requested, stack);
   change.is_uncompared = requested.kind == "secret" && !follows_content && !text_at(*requested.json, "Data").empty();
   return change;
 }
@@ -63,7 +70,7 @@ void add_older_versions(StackChanges& changes, const std::set<ObjectKey>& used, 
   std::set<ObjectKey> declared, stems;
   for (const Object& object : changes.stack->objects) {
     declared.emplace(object.kind, object.name);
-    if (object.kind != "network") stems.emplace(object.kind, docker::stem_of_name(object.name));
+    if (is_named_after_content(object, *changes.stack)) stems.emplace(object.kind, docker::stem_of_name(object.name));
   }
   for (const auto& [key, object] : swarm.objects) {
     const std::string stem = docker::stem_of_name(object.name);
@@ -75,7 +82,35 @@ void add_older_versions(StackChanges& changes, const std::set<ObjectKey>& used, 
   }
 }
 
+bool takes_over_from(const model::Service& service, const RunningService& removed) {
+  const auto is_its_port = [&](const model::PortMapping& port) {
+    return port.published && std::ranges::any_of(removed.service.ports, [&](const model::PortMapping& other) {
+             return *other.published == *port.published && *other.protocol == *port.protocol;
+           });
+  };
+  const auto is_its_volume = [&](const model::Mount& mount) {
+    return std::ranges::any_of(removed.service.volumes, [&](const model::Mount& other) {
+      return !*other.read_only && !other.source->empty() && *other.source == *mount.source;
+    });
+  };
+  return std::ranges::any_of(service.ports, is_its_port) || std::ranges::any_of(service.volumes, is_its_volume);
+}
+
 }  // namespace
+
+int stage_of_change(const StackChanges& stack, const ServiceChange& change) {
+  if (change.requested != nullptr) return stack.stack->stage_of(*change.requested).number;
+  int after_jobs = 0;
+  int first_need = std::numeric_limits<int>::max();
+  for (const ServiceChange& other : stack.services) {
+    if (other.requested == nullptr) continue;
+    const Stage stage = stack.stack->stage_of(*other.requested);
+    if (stage.is_awaited && other.runs_once()) after_jobs = std::max(after_jobs, stage.number + 1);
+    if (other.is_sent() && takes_over_from(other.target.service, *change.running))
+      first_need = std::min(first_need, stage.number);
+  }
+  return std::min(after_jobs, first_need);
+}
 
 std::set<ObjectKey> objects_in(const Spec& service) {
   std::set<ObjectKey> keys;

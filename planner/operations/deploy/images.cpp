@@ -112,10 +112,13 @@ ImageChoice choose_build(const RequestedService& requested, const Request& reque
     return stays || is_same ? choice : newest;
   }
   if (stays || is_on_only_node) return choice;
+  // The tag may have moved since this Swarm had it, so a remembered build only stands in for a lookup that has failed.
+  const bool has_failed = found != nullptr && request.resolve != Resolve::never;
+  if (!has_tag && !has_failed) return choice;
   const std::optional<ImageChoice> known = has_tag ? choice : known_build(image, running, swarm);
   choice = known.value_or(choice);
   choice.is_known = known.has_value();
-  if (found != nullptr && request.resolve != Resolve::never) choice.failure = found->text;
+  if (has_failed) choice.failure = found->text;
   return choice;
 }
 

@@ -10,7 +10,6 @@
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/operations/deploy/spec_differences.hpp"
-#include "planner/operations/deploy/task_tally.hpp"
 
 namespace planner::deploy {
 namespace {
@@ -55,7 +54,9 @@ void check_image(const Check& check, const ServiceChange& service) {
     return check.refuse({name, fmt::format("{} has the image \"{}\", which is not a valid name.", name, image),
                          "A name has no capitals. A tag has only letters, digits, dots, - and _."});
   const char* login_hint =
-      !is_denied(choice.failure) ? "Check the name and the registry."
+      choice.failure.find("toomanyrequests") != std::string::npos
+          ? "The registry limits your requests. Wait, or run docker login."
+      : !is_denied(choice.failure) ? "Check the name and the registry."
       : request.with_registry_auth || service.requested->login.empty()
           ? "Check the name. If it is a private image, run docker login, and add --with-registry-auth."
           : "Check the name and your login, and add --with-registry-auth.";
@@ -77,7 +78,9 @@ void check_image(const Check& check, const ServiceChange& service) {
              "{} has the build of {} that this Swarm knows. A newer one may exist, because the registry does not "
              "confirm it: {}",
              name, image, choice.failure),
-         fmt::format("{}\nTo keep unchanged tags without a lookup, add --resolve-image changed", login_hint)});
+         request.resolve == Resolve::changed
+             ? login_hint
+             : fmt::format("{}\nTo keep unchanged tags without a lookup, add --resolve-image changed", login_hint)});
   const bool has_stored_login = !is_created && has_same_registry(*service.running->service.image, image);
   if (choice.needs_login && !request.with_registry_auth && service.is_sent() && !has_stored_login)
     check.refuse({name, fmt::format("The nodes cannot pull {} for {} without your registry login.", image, name),
@@ -91,40 +94,6 @@ void check_image(const Check& check, const ServiceChange& service) {
         fmt::format("the registry login of {} is not renewed, because that could restart its tasks. That matters "
                     "only if the stored login expires.",
                     name));
-}
-
-/// Looks at a stack that is not deployed, although `later` comes after it.
-void check_earlier_stack(const Check& check, const RequestedStack& earlier, StackChanges& later) {
-  std::vector<std::string> differing;
-  for (const RequestedService& requested : earlier.services) {
-    if (check.request.has(requested)) continue;
-    const ServiceChange change = compare_service(requested, check.request, check.swarm, {});
-    if (change.running == nullptr || !change.settings.empty()) {
-      differing.push_back(requested.name());
-    } else if (change.action == Action::run) {
-      check.refuse({requested.name(),
-                    fmt::format("{} comes after {}, whose job {} has failed: {}", later.stack->name, earlier.name,
-                                requested.name(), tally_of(*change.running, true).own_error),
-                    fmt::format("Run the job again first: {} {}", check.request.command, earlier.name)});
-    } else if (change.runs_once() && !has_finished(*change.running, tally_of(*change.running, true))) {
-      later.remarks.push_back(
-          fmt::format("It comes after {}, whose job {} has not finished.", earlier.name, requested.name()));
-    }
-  }
-  if (!earlier.is_recorded)
-    later.remarks.push_back(fmt::format("It comes after {}, which could not be compared.", earlier.name));
-  if (!differing.empty())
-    later.remarks.push_back(
-        fmt::format("It comes after {}, which is not deployed now and differs from its files in {}.", earlier.name,
-                    text::enumerate(differing)));
-}
-
-void check_stack(const Check& check, StackChanges& stack) {
-  for (const ServiceChange& service : stack.services)
-    if (service.requested != nullptr) check_image(check, service);
-  for (const RequestedStack& earlier : check.request.stacks)
-    if (!check.request.has_whole(earlier) && std::ranges::count(stack.stack->after, earlier.name) > 0)
-      check_earlier_stack(check, earlier, stack);
 }
 
 /// Returns "data:db" for "data:shop_db", or nothing if the name has no stack in front.
@@ -248,7 +217,10 @@ Changes plan_deploy(const Request& request, const Swarm& swarm, const Lookups& l
   const Check check{request, swarm, changes};
   check_readable(check);
   check_swarm_id(check);
-  for (StackChanges& stack : changes.stacks) check_stack(check, stack);
+  for (const StackChanges& stack : changes.stacks)
+    for (const ServiceChange& service : stack.services)
+      if (service.requested != nullptr) check_image(check, service);
+  check_awaited(check);
   check_needs(check);
   check_conflicts(check);
   check_existing_objects(check);

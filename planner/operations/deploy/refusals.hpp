@@ -47,13 +47,17 @@ Specs running_specs(const Swarm& swarm);
 /// Returns the services that run after the deploy, including those that it does not touch.
 Specs specs_after(const Check& check);
 
+/// Checks what the services await, if this deploy leaves that out: the stacks of `after`, and the jobs of their own.
+void check_awaited(const Check& check);
+
 /// Checks that the networks, secrets, configs, labels and nodes exist that the services need.
 void check_needs(const Check& check);
 
 /// Checks for changes that Docker would refuse halfway, ignore, or never finish.
 void check_conflicts(const Check& check);
 
-/// Checks that the networks, secrets and configs that exist already are as requested. Docker cannot change them.
+/// Checks that the networks, secrets and configs are as requested, if they exist or an earlier stack creates them.
+/// Docker cannot change them.
 void check_existing_objects(const Check& check);
 
 /// Checks the doubts of the stacks. It comes after the checks of the data, whose refusals say more.

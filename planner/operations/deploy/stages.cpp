@@ -27,10 +27,12 @@ class StageFinder {
     for (const std::string& other : service->second->depends_on) {
       number = std::max(number, number_of(other) + (waits ? 1 : 0));
       if (waits) await_with_dependencies(other);
+      add_jobs(key, stages[other].jobs);
     }
     for (const model::Text& job : service->second->awaited) {
       number = std::max(number, number_of(*job) + 1);
       stages[*job].is_awaited = true;
+      add_jobs(key, {*job});
     }
     return stages[key].number = number;
   }
@@ -38,6 +40,8 @@ class StageFinder {
   std::map<std::string, Stage> stages;  // A service that is split into zones has one entry.
 
  private:
+  void add_jobs(const std::string& key, std::set<std::string> jobs) { stages[key].jobs.merge(jobs); }
+
   void await_with_dependencies(const std::string& key) {
     const auto service = services_.find(key);
     if (service == services_.end() || std::exchange(stages[key].is_awaited, true)) return;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <span>
 #include <string>
 
@@ -14,6 +15,7 @@ namespace planner::deploy {
 struct Stage {
   int number = 0;
   bool is_awaited = false;
+  std::set<std::string> jobs = {};  // It waits for the jobs with these keys, also through other services.
 };
 
 /// Returns the stage of each of the services, which are those of one stack, by its key.

@@ -8,7 +8,7 @@ import shutil
 import jsonschema
 
 from deploy_runs import SWARMPLAN, empty_swarm, main, read, run, swarmplan, write
-from on_swarm import PLAIN, WEB, OnSwarm, database, write_stack
+from on_swarm import PLAIN, WEB, OnSwarm, database, write_spec, write_stack
 
 SCHEMA = json.loads(read(pathlib.Path(__file__).resolve().parents[3] / "schemas/deploy.schema.json"))
 CACHE = {"image": "redis:7", "volumes": ["data:/data"], "deploy": {"placement": {"constraints": ["node.hostname==n1"]}}}
@@ -98,6 +98,29 @@ class Command(OnSwarm):
         self.assertEqual((list(self.swarm.services()), self.replaced), (["shop_web"], set()))
         self.assertEqual({self.swarm.data("secret", name) for name in self.swarm.objects("secret")},
                          {b"two-secret", b"three-secret"})
+
+    def test_prune_keeps_a_secret_that_the_user_has_named_after_a_date(self):
+        write("key", "one-secret")
+        names = [f"signing-key-2027010{day}0900" for day in (1, 2, 3)]
+        for name in names:
+            secrets = {"key": {"file": "key", "name": name}}
+            write_stack("shop.yml", {"secrets": secrets}, web={**WEB, "secrets": ["key"]})
+            self.deploy(0, "--prune", "-c", "shop.yml", "shop")
+        self.assertEqual(sorted(self.swarm.objects("secret")), names)
+
+    def test_two_stacks_cannot_define_one_name_differently(self):
+        write("one", "one-secret")
+        write("two", "two-secret")
+        write_spec('stacks.blog.files = "blog.yml"\nstacks.shop.files = "shop.yml"')
+        for section, first, second in [("secrets", {"file": "one"}, {"file": "two"}),
+                                       ("networks", {}, {"internal": True})]:
+            with self.subTest(section):
+                for file, definition in ("blog.yml", first), ("shop.yml", second):
+                    objects = {"key": {"name": "common", **definition}}
+                    write_stack(file, {section: objects}, web={**WEB, section: ["key"]})
+                self.refuses(f"blog and shop define the {section[:-1]} common differently")
+                write("shop.yml", read("blog.yml"))
+                self.deploy(0, "--check")
 
     def test_the_output_lets_nobody_test_a_guess_of_a_secret(self):
         for content in "one-secret", "two-secret", "three-secret", "four-secret":

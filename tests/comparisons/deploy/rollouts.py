@@ -7,6 +7,7 @@ from deploy_runs import SWARMPLAN, deploy, main, write
 from on_swarm import PLAIN, TIMEOUT, WEB, OnSwarm, write_stack
 
 MIGRATION = 'stacks.migrate.compose = "migrate.yml"\nstacks.shop.after = ["migrate"]'
+AFTER_JOB = {"depends_on": {"job": {"condition": "service_completed_successfully"}}}
 
 
 def job(condition="none"):
@@ -31,6 +32,45 @@ class Jobs(OnSwarm):
         self.swarm.new_tasks_become("failed", service="migrate_job")
         self.deploy(1, says="These stacks were not deployed: shop")
         self.refuses("migrate_job has failed", "shop")
+
+    def test_a_failed_old_job_does_not_block_a_rollback(self):
+        self.deploy(0)
+        self.deploy(0, TAG="2")
+        self.swarm.new_tasks_become("failed", service="migrate_job")
+        self.deploy(1, says="were not deployed: shop")
+        self.deploy(0, "shop", says="migrate_job, which has failed")
+        self.assertEqual(self.sent, {"shop_web"})
+
+    def test_a_named_service_does_not_skip_the_job_that_it_awaits(self):
+        self.shop(web={**WEB, **AFTER_JOB}, job={"image": "web:${TAG:-1}"})
+        self.swarm.new_tasks_become("complete", service="shop_job")
+        self.deploy(0)
+        self.deploy(0, "--check", "shop_web", says="shop_job, which is not deployed now and differs", TAG="2")
+        self.swarm.new_tasks_become("failed", service="shop_job")
+        self.deploy(1, "shop", TAG="2")
+        self.refuses("shop_job has failed.*rollback.*--allow job:shop_job", "shop_web", TAG="2")
+        self.deploy(0, "shop_web", "--allow", "job:shop_job", TAG="2")
+        self.assertEqual(self.sent, {"shop_web"})
+
+    def test_prune_removes_a_service_only_after_the_job(self):
+        served = {**WEB, "ports": ["80:80"]}
+        self.shop(web=served)
+        self.deploy(0)
+        self.shop(app={**served, **AFTER_JOB}, job={"image": "web:1"})
+        self.swarm.new_tasks_become("failed", service="shop_job")
+        self.deploy(1, "--prune", says="were not deployed: shop_app\n")
+        self.assertIn("shop_web", self.swarm.services())
+        self.swarm.new_tasks_become("complete", service="shop_job")
+        self.assertEqual([(each.action, each.name) for each in self.deploy(0, "--prune").writes][-3:],
+                         [("create", "shop_job"), ("remove", "shop_web"), ("create", "shop_app")])
+
+    def test_prune_removes_a_service_first_if_the_job_needs_its_volume(self):
+        with_data = {"volumes": ["data:/files"], "deploy": {"placement": {"constraints": ["node.hostname == n1"]}}}
+        self.shop(old={"image": "old:1", **with_data})
+        self.deploy(0)
+        self.shop(web={**WEB, **AFTER_JOB}, job={"image": "web:1", **with_data})
+        self.swarm.new_tasks_become("complete", service="shop_job")
+        self.assertEqual([each.name for each in self.deploy(0, "--prune").writes], ["shop_old", "shop_job", "shop_web"])
 
     def test_a_service_is_sent_only_after_the_job_of_its_stack_that_it_awaits(self):
         self.shop(a_web={**WEB, "depends_on": {"job": {"condition": "service_completed_successfully"}}},

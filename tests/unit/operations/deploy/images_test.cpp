@@ -157,12 +157,12 @@ TEST_CASE_FIXTURE(DeployCase, "--resolve-image changed looks up only changed ima
   CHECK(way_out() == "refused");
 }
 
-TEST_CASE_FIXTURE(DeployCase, "--resolve-image never looks up nothing, and still uses known digests") {
+TEST_CASE_FIXTURE(DeployCase, "--resolve-image never looks up nothing, and keeps only the digest that runs") {
   request.resolve = Resolve::never;
   start(web());
   start(web().image("web:2"));
   for (const auto& [tag, image] :
-       {std::pair<std::string, std::string>{"web:1", built("web:1")}, {"web:2", built("web:2")}, {"web:3", "web:3"}}) {
+       {std::pair<std::string, std::string>{"web:1", "web:1"}, {"web:2", built("web:2")}, {"web:3", "web:3"}}) {
     ask({web().image(tag)});
     CHECK(change().image.image == image);
     CHECK(refusals() + unconfirmed() == "");

@@ -9,7 +9,9 @@ namespace {
 Service plain_job() { return {"migrate_job", "web:1"}; }
 Service job() { return plain_job().once(); }
 Service swarm_job() { return plain_job().mode("ReplicatedJob").restart("none"); }
-Service scheduled() { return Service("shop_export", "web:1").replicas(0).restart("none"); }
+Service scheduled() {
+  return Service("shop_export", "web:1").replicas(0).restart("none").label("swarm.cronjob.enable", "true");
+}
 
 struct AfterMigration : DeployCase {
   AfterMigration() {
@@ -139,6 +141,12 @@ TEST_CASE_FIXTURE(DeployCase, "the replicas that a scheduler has started are no 
   CHECK(sent("shop_export")["Mode"]["Replicated"]["Replicas"] == 1);
 }
 
+TEST_CASE_FIXTURE(DeployCase, "without the label of a scheduler, a service that never restarts is scaled to 0") {
+  start(web().restart("none").replicas(2), {"n1", "n2"});
+  ask({web().restart("none").replicas(0)});
+  CHECK(actions() == "update shop_web: deploy.replicas");
+}
+
 TEST_CASE_FIXTURE(DeployCase, "a new version of a scheduled service neither stops a run nor starts one") {
   start(scheduled().replicas(1));
   ask({scheduled().image("web:2")});
@@ -171,10 +179,10 @@ TEST_CASE_FIXTURE(AfterMigration, "only what is named is deployed, and the list 
   add_task("migrate_job", "complete");
   CHECK(actions() == "create shop_web");
   CHECK(refusals() == "");
-  CHECK(list() == Has{"It comes after migrate, which is not deployed now and differs from its files in migrate_job."});
+  CHECK(list() == Has{"It waits for migrate_job, which is not deployed now and differs from your files."});
   request.names = {};
   CHECK(actions() == "run migrate_job: image\ncreate shop_web");
-  CHECK(list() != Has{"comes after"});
+  CHECK(list() != Has{"waits for"});
 }
 
 TEST_CASE_FIXTURE(AfterMigration, "a stack is refused if the job before it has failed with the requested spec") {
@@ -182,8 +190,8 @@ TEST_CASE_FIXTURE(AfterMigration, "a stack is refused if the job before it has f
   add_task("migrate_job", "failed");
   for (const char* name : {"shop", "shop_web"}) {
     request.names = {name};
-    CHECK(way_out() == "refused");
-    CHECK(refusals() == Has{"swarmplan deploy migrate"});
+    CHECK(way_out() == "job:migrate_job");
+    CHECK(refusals() == Has{"swarmplan deploy migrate_job"});
   }
   request.names = {"shop", "migrate"};
   CHECK(actions() == "run migrate_job\ncreate shop_web");

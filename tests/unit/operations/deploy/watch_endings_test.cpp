@@ -64,7 +64,7 @@ TEST_CASE_FIXTURE(Waiting,
 }
 
 TEST_CASE_FIXTURE(Waiting, "a scheduler may scale its service during the wait") {
-  const Service scheduled = web().replicas(0).restart("none");
+  const Service scheduled = web().replicas(0).restart("none").label("swarmplan.scheduled", "true");
   deploy({scheduled});
   CHECK(after(0) == "ready");
   start(scheduled.replicas(1).task("ForceUpdate", 1));
