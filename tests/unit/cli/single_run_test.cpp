@@ -1,6 +1,8 @@
 // Services that run once: what the conversion writes, and what the rules, the verdict and `drift` make of them.
 #include <doctest/doctest.h>
 
+#include <algorithm>
+
 #include "tests/support/given_stack.hpp"
 #include "tests/support/yaml_at.hpp"
 
@@ -131,7 +133,9 @@ TEST_CASE("a running job is no drift from the service that it is converted into"
 
 TEST_CASE("the replicas that a scheduler has set are no drift") {
   const std::string one = R"({"Replicated": {"Replicas": 1}})";
-  CHECK(Shop("deploy: {replicas: 0, restart_policy: {condition: none}}").drift(one, "none") == Names{});
+  const std::string off = "deploy: {replicas: 0, restart_policy: {condition: none}";
+  CHECK(std::ranges::count(Shop(off + ", labels: [swarmplan.scheduled=true]}").drift(one, "none"), "replicas") == 0);
+  CHECK(Shop(off + "}").drift(one, "none") == Names{"replicas"});
   CHECK(Shop("deploy: {replicas: 0}").drift(one, "any") == Names{"replicas"});
 }
 
