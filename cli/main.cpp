@@ -39,5 +39,5 @@ int main(int argc, char** argv) {
   return cli::run({argv + 1, argv + argc},
                   {std::cin, std::cout, std::cerr, colour(columns_out.has_value()), colour(columns_err.has_value()),
                    columns_err.has_value(), columns_out, columns_err, kMayRestrict,
-                   columns_out && cli::knows_links(std::getenv), kMayRestrict});
+                   columns_out && cli::knows_links(std::getenv), kMayRestrict, isatty(STDIN_FILENO) != 0});
 }

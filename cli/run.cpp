@@ -30,7 +30,7 @@ bool runs_programs(const Arguments& arguments) {
   return std::visit(
       []<class Command>(const Command& command) {
         if constexpr (std::is_same_v<Command, RehearseArguments> || std::is_same_v<Command, SnapshotArguments> ||
-                      std::is_same_v<Command, DeployArguments>)
+                      std::is_same_v<Command, DeployArguments> || std::is_same_v<Command, DriftArguments>)
           return true;
         else if constexpr (requires { command.swarm.live; })
           return command.swarm.asked();

@@ -111,7 +111,7 @@ std::string MachineWork::trouble_of_return() const {
   std::string trouble = trouble_as_member(operation_, machine_, operation_.node(id_).manager.has_value());
   if (!trouble.empty()) return trouble;
   if (!operation_.link.look()) return operation_.link.failure();
-  const planner::live::DumpedNode& node = operation_.node(id_);
+  const planner::live::Node& node = operation_.node(id_);
   return planner::apply::is_ready(node) ? "" : fmt::format("the Swarm lists {} as {}", machine_, node.state);
 }
 

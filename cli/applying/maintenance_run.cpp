@@ -77,7 +77,7 @@ bool MaintenanceRun::has_progress_of_this_work() const {
 /// Before version 4, only the names of the nodes show the Swarm.
 bool MaintenanceRun::has_progress_of_this_swarm() const {
   const apply::MaintenanceProgress& progress = notes_.all();
-  if (!progress.swarm.empty()) return progress.swarm == operation_.present().swarm.id;
+  if (!progress.swarm.empty()) return progress.swarm == operation_.present().swarm.swarm_id;
   const auto is_in_swarm = [&](const auto& node) { return operation_.present().find_node(node.first) != nullptr; };
   return progress.nodes.empty() || std::ranges::any_of(progress.nodes, is_in_swarm);
 }
@@ -119,7 +119,7 @@ Machines MaintenanceRun::machines_of(const Names& names) {
 }
 
 bool MaintenanceRun::is_done(const std::string& name) const {
-  const planner::live::DumpedNode* node = operation_.present().find_node(name);
+  const planner::live::Node* node = operation_.present().find_node(name);
   if (node == nullptr) return true;
   if (!work_.engine.empty() && planner::migration::runs_release(node->engine, work_.engine)) return true;
   return std::ranges::any_of(notes_.all().nodes, [&](const auto& each) {
@@ -165,10 +165,10 @@ void MaintenanceRun::take(const Machines& machines) {
   for (const MachineWork& machine : machines) machine.prepare();
   if (!work_.befores.empty() || operation_.terms.has_check) outlook = operation_.approve(action);
   if (notes_.all().task.empty()) notes_.note("task", "maintain:" + work_.engine);
-  if (notes_.all().swarm.empty()) notes_.note("swarm", operation_.present().swarm.id);
+  if (notes_.all().swarm.empty()) notes_.note("swarm", operation_.present().swarm.swarm_id);
   for (const std::string& service : outlook.stopped) {
     const apply::Present& present = operation_.present();
-    const int up = apply::count_tasks(present, present.swarm.services.at(service)).up;
+    const int up = apply::count_tasks(present, *present.swarm.find_service(service)).up;
     notes_.note(fmt::format("tasks/{}/{}", batch_, service), std::to_string(up));
   }
   for (const MachineWork& machine : machines) machine.note_begin();
@@ -235,7 +235,7 @@ void MaintenanceRun::take_all() {
 Message MaintenanceRun::how_to_go_on() const {
   Message words("Fix the cause, and run the same command again. {} says what is done.", work_.progress_file);
   for (const std::string& name : notes_.all().unfinished)
-    if (const planner::live::DumpedNode* node = operation_.present().find_node(name))
+    if (const planner::live::Node* node = operation_.present().find_node(name))
       words += Message("\nUntil then, the availability of {} is {}.", name, node->availability);
   return words;
 }

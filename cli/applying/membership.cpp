@@ -14,12 +14,12 @@ namespace {
 
 namespace apply = planner::apply;
 namespace model = planner::model;
-using planner::live::DumpedNode;
+using planner::live::Node;
 
 void remove_node(Operation& operation, const std::string& node_id) {
   const std::string machine = operation.link.machine_of(node_id);
   operation.change("remove the node " + machine, [&]() -> std::optional<HttpRequest> {
-    const DumpedNode* node = operation.present().find_node(node_id);
+    const Node* node = operation.present().find_node(node_id);
     if (node == nullptr) return std::nullopt;
     if (node->state != "down" && node->availability != "drain")
       throw Error(ExitCode::check_failed, machine + " is up again, and is not drained");
@@ -33,7 +33,7 @@ std::string manager_to_join(const Operation& operation) {
   const model::Topology& target = operation.terms.spec->cluster.topology;
   const std::vector<model::NodeIndex> staying = model::managers_of(target);
   std::string endpoint;
-  for (const DumpedNode& node : operation.present().nodes.nodes) {
+  for (const Node& node : operation.present().swarm.nodes) {
     if (!node.manager || !apply::can_vote(node)) continue;
     endpoint = node.manager->endpoint;
     if (std::ranges::any_of(staying, [&](model::NodeIndex each) { return target.nodes[each].id == node.hostname; }))
@@ -45,7 +45,7 @@ std::string manager_to_join(const Operation& operation) {
 std::string worker_token(const Operation& operation) {
   const HttpReply reply = operation.link.send({"/swarm"});
   if (!reply.ok()) throw Error(ExitCode::check_failed, "could not read the join token: " + message_of(reply));
-  return planner::deploy::text_at(planner::deploy::parse_spec(reply.body), "JoinTokens/Worker");
+  return planner::live::text_at(planner::live::parse_spec(reply.body), "JoinTokens/Worker");
 }
 
 }  // namespace
@@ -68,15 +68,14 @@ bool check_newcomer(const Operation& operation, const std::string& machine) {
 void join_swarm(Operation& operation, const std::string& machine) {
   operation.look();
   if (check_newcomer(operation, machine)) {
-    if (const DumpedNode* former = operation.present().find_node(machine))
-      remove_node(operation, std::string(former->id));
+    if (const Node* former = operation.present().find_node(machine)) remove_node(operation, std::string(former->id));
     const Outcome outcome = operation.around.join(machine, worker_token(operation), manager_to_join(operation));
     if (!outcome.ok() && outcome.err.find("continue in the background") == std::string::npos)
       throw Error(ExitCode::check_failed,
                   Message("docker swarm join failed on {}: {}", machine, Lines{words_of(outcome)}));
   }
   operation.await_swarm(machine + " to be ready", [&]() -> std::string {
-    const DumpedNode* node = operation.present().find_node(machine);
+    const Node* node = operation.present().find_node(machine);
     if (node == nullptr) return "the Swarm does not list " + machine;
     return apply::is_ready(*node) ? "" : fmt::format("the Swarm lists {} as {}", machine, node->state);
   });

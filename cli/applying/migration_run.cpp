@@ -25,7 +25,7 @@ namespace apply = planner::apply;
 namespace migration = planner::migration;
 using migration::Action;
 using migration::MigrationStep;
-using planner::live::DumpedNode;
+using planner::live::Node;
 
 apply::NodeChange change_of(const MigrationStep& step) {
   if (step.changes_role()) return {.role = step.action == Action::promote ? "manager" : "worker"};
@@ -74,7 +74,7 @@ class MigrationRun {
 void MigrationRun::plan() {
   operation_.begin(false);
   operation_.await_swarm(
-      "the managers to settle", [&] { return planner::live::why_repair_first(operation_.present().nodes); },
+      "the managers to settle", [&] { return planner::live::why_repair_first(operation_.present().swarm); },
       Operation::Wait::brief);
   const std::unique_ptr<const apply::Evaluation> evaluation = operation_.evaluate();
   const migration::Side &target = *operation_.terms.spec, swarm = evaluation->side();
@@ -83,7 +83,7 @@ void MigrationRun::plan() {
   print(streams_, planner::changes::emit_migration_text({swarm, target, plan_, ""}, columns).text() + "\n",
         Look::report);
   streams_.out.flush();
-  for (const DumpedNode& node : operation_.present().nodes.nodes)
+  for (const Node& node : operation_.present().swarm.nodes)
     if (planner::live::is_down(node)) operation_.expected.down.insert(node.id);
 }
 
@@ -97,16 +97,16 @@ bool MigrationRun::is_lost_manager(const MigrationStep& step) const {
 
 /// Returns an empty string if the managers are those of the stage.
 std::string MigrationRun::other_managers(std::size_t stage) const {
-  const auto entry = [](const DumpedNode& node, bool is_up) {
+  const auto entry = [](const Node& node, bool is_up) {
     return planner::live::name_of(node) + (is_up ? "" : " (unreachable)");
   };
   std::vector<std::string> found, planned;
-  for (const DumpedNode& node : operation_.present().nodes.nodes)
+  for (const Node& node : operation_.present().swarm.nodes)
     if (node.manager) found.push_back(entry(node, apply::can_vote(node)));
   const planner::roles::Members& members = plan_.stages[stage].members;
   for (const bool is_up : {true, false})
     for (const std::size_t host : is_up ? members.up : members.lost) {
-      const DumpedNode* node = operation_.present().find_node(plan_.all.hosts[host].known_as);
+      const Node* node = operation_.present().find_node(plan_.all.hosts[host].known_as);
       planned.push_back(node == nullptr ? plan_.all.hosts[host].name : entry(*node, is_up));
     }
   std::ranges::sort(found);
@@ -144,7 +144,7 @@ void MigrationRun::check_machines() {
 void MigrationRun::check_risks(bool only_of_roles) {
   Operation::Problems risks;
   for (const MigrationStep& step : plan_.steps) {
-    const DumpedNode* node = operation_.present().find_node(name_of(step));
+    const Node* node = operation_.present().find_node(name_of(step));
     if (node == nullptr || planner::live::is_down(*node) || (only_of_roles && !step.changes_role())) continue;
     if (step.action == Action::join || step.action == Action::leave) continue;
     std::ranges::copy_if(operation_.outlook_of(action_of(step)).risks, std::back_inserter(risks),
@@ -237,7 +237,7 @@ void MigrationRun::finish() {
                 "the migration is incomplete: see INCOMPLETE above. Fix that, and run the same command again");
   if (plan_.steps.empty()) return;
   operation_.await_swarm("the managers to settle",
-                         [&] { return planner::live::why_repair_first(operation_.present().nodes); });
+                         [&] { return planner::live::why_repair_first(operation_.present().swarm); });
   const migration::Migration rest = plan_from(*operation_.evaluate(), *operation_.terms.spec);
   if (!rest.steps.empty() || !rest.is_complete())
     throw Error(ExitCode::check_failed,

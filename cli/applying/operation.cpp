@@ -59,8 +59,8 @@ Operation::Operation(const Surroundings& surroundings, const apply::Terms& user_
       link(surroundings, user_terms),
       streams_(streams) {}
 
-const planner::live::DumpedNode& Operation::node(const std::string& name) const {
-  const planner::live::DumpedNode* found = present().find_node(name);
+const planner::live::Node& Operation::node(const std::string& name) const {
+  const planner::live::Node* found = present().find_node(name);
   if (found == nullptr) throw Error(ExitCode::check_failed, "the Swarm no longer has the node " + name);
   return *found;
 }

@@ -52,7 +52,7 @@ class Operation {
 
   /// These references are valid until the next look. `node` takes an ID or a host name, which the Swarm must have.
   const planner::apply::Present& present() const { return link.present(); }
-  const planner::live::DumpedNode& node(const std::string& name) const;
+  const planner::live::Node& node(const std::string& name) const;
 
   /// Reads the Swarm for the first time, makes sure that it is the one of the spec, and finds the ways to its machines.
   /// With `resumes`, it may be in the middle of a step, so a manager may take a while to answer.

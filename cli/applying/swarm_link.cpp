@@ -28,8 +28,8 @@ void add_machines(const model::Topology& topology, std::vector<MachineAddresses>
 /// After a change of the leader, Swarm may for a moment list a node under the host name of another. An action would
 /// then reach the wrong node.
 bool has_mixed_up_names(const planner::apply::Present& before, const planner::apply::Present& now) {
-  return std::ranges::any_of(now.nodes.nodes, [&](const planner::live::DumpedNode& node) {
-    const planner::live::DumpedNode* same = before.find_node(node.id);
+  return std::ranges::any_of(now.swarm.nodes, [&](const planner::live::Node& node) {
+    const planner::live::Node* same = before.find_node(node.id);
     return same != nullptr && !same->hostname.empty() && same->hostname != node.hostname &&
            before.find_node(node.hostname) != nullptr;
   });
@@ -48,14 +48,15 @@ bool SwarmLink::look_through(const std::string& machine) {
   if (const auto found = std::ranges::find_if_not(replies, &HttpReply::ok); found != replies.end()) {
     failed = *found;
   } else {
-    planner::deploy::SwarmAnswers answers;
+    planner::live::SwarmAnswers answers;
     auto reply = replies.begin();
     for (std::string* body : {&answers.nodes, &answers.info, &answers.services, &answers.tasks, &answers.networks})
       *body = std::move(reply++->body);
-    std::optional<planner::apply::Present> read = planner::apply::read_present(std::move(answers));
+    std::optional<planner::apply::Present> read = planner::apply::read_present(answers);
     if (read && present_ && has_mixed_up_names(*present_, *read)) {
       failed.failure = "it lists a node under the host name of another";
-    } else if (read && !read->swarm.id.empty() && (!present_ || present_->swarm.id == read->swarm.id)) {
+    } else if (read && !read->swarm.swarm_id.empty() &&
+               (!present_ || present_->swarm.swarm_id == read->swarm.swarm_id)) {
       present_ = std::move(read);
       manager_ = machine;
       return true;
@@ -70,7 +71,7 @@ bool SwarmLink::look_through(const std::string& machine) {
 std::vector<std::string> SwarmLink::other_managers() const {
   std::vector<std::string> names{""};
   if (has_ways_ && present_) {
-    for (const planner::live::DumpedNode& node : present_->nodes.nodes)
+    for (const planner::live::Node& node : present_->swarm.nodes)
       if (node.manager) names.push_back(machine_of(node.id));
   } else if (has_ways_ && terms_.spec != nullptr) {
     const model::Topology& topology = terms_.spec->cluster.topology;
@@ -115,7 +116,7 @@ void SwarmLink::reach_machines(const planner::apply::Evaluation* evaluation) {
 
 /// The evaluator calls a node by its ID if another one has its host name.
 std::string SwarmLink::machine_of(const std::string& node_id) const {
-  const planner::live::DumpedNode* node = present().find_node(node_id);
+  const planner::live::Node* node = present().find_node(node_id);
   const auto known = machines_.find(node_id);
   if (node == nullptr) return known == machines_.end() ? node_id : known->second;
   const bool is_in_spec = terms_.spec != nullptr && present().find_node(node->hostname) == node &&

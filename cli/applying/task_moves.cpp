@@ -14,7 +14,7 @@ inline namespace applying {
 namespace {
 
 namespace apply = planner::apply;
-using planner::deploy::RunningService;
+using planner::live::RunningService;
 
 /// Reads the Swarm, and returns the update if it is safe and needed now.
 using FindUpdate = std::function<std::optional<apply::ForcedUpdate>()>;
@@ -41,7 +41,7 @@ void await_update(Operation& operation, const std::string& name) {
 /// `first` is safe for the Swarm as it was last read. A further attempt asks `find_again`.
 void force_update(Operation& operation, const apply::ForcedUpdate& first, const FindUpdate& find_again) {
   const std::string& name = first.service;
-  const std::int64_t before = apply::forced_updates_of(operation.present().swarm.services.at(name));
+  const std::int64_t before = apply::forced_updates_of(*operation.present().swarm.find_service(name));
   std::optional<apply::ForcedUpdate> update = first;
   const auto next_request = [&]() -> std::optional<HttpRequest> {
     const RunningService* service = operation.present().swarm.find_service(name);
@@ -102,7 +102,7 @@ void drain_nodes(Operation& operation, apply::Action action) {
 
 Operation::Problems find_undrained(const Operation& operation, const std::set<std::string>& node_ids) {
   std::set<std::string> services;
-  for (const auto& [name, service] : operation.present().swarm.services) services.insert(name);
+  for (const planner::live::RunningService& service : operation.present().swarm.services) services.insert(service.name);
   for (const std::string& id : node_ids)
     if (operation.node(id).availability != "drain")
       throw Error(ExitCode::check_failed, operation.link.machine_of(id) + " is no longer drained");
@@ -134,8 +134,8 @@ void spread_again(Operation& operation, const std::string& service, const std::f
 /// A change of the policy would continue an update that is paused, and speed up one that is under way.
 void restore_policies(Operation& operation) {
   std::vector<std::string> names;
-  for (const auto& [name, service] : operation.present().swarm.services)
-    if (apply::service_with_own_policy(service)) names.push_back(name);
+  for (const planner::live::RunningService& service : operation.present().swarm.services)
+    if (apply::service_with_own_policy(service)) names.push_back(service.name);
   for (const std::string& name : names)
     operation.change("restore the update policy of " + name, [&]() -> std::optional<HttpRequest> {
       const RunningService* service = operation.present().swarm.find_service(name);
@@ -144,7 +144,7 @@ void restore_policies(Operation& operation) {
       if (!spec) return std::nullopt;
       if (!service->is_rolling() && !service->is_paused()) return update_of(*service, *spec);
       operation.show(fmt::format("  {} keeps another update policy, because its update has not ended. Its own is: {}",
-                                 name, service->service.label(apply::kPolicyLabel)));
+                                 name, service->label(apply::kPolicyLabel)));
       return std::nullopt;
     });
 }

@@ -182,6 +182,7 @@ struct DriftArguments {
   LiveArguments swarm;
   std::string format = "text";
   std::string root;  // as in PlanArguments
+  std::vector<std::string> env_files;
 };
 
 struct MigrateArguments {
@@ -258,6 +259,7 @@ struct DeployArguments {
   std::string format = "text";
   std::optional<int> timeout = 300;  // seconds
   bool check = false, wait = false, prune = false, with_registry_auth = false, detach = false, quiet = false;
+  bool yes = false;
 };
 
 struct FmtArguments {

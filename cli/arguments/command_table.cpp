@@ -478,6 +478,12 @@ void add_import(Options& options, Arguments& arguments) {
   add_root(options, import.root);
 }
 
+void add_env_files(Options& options, std::vector<std::string>& files) {
+  options.push_back({"--env-file", &files, "FILE",
+                     "Read values for variables from FILE; repeatable. The shell overrides it, and it overrides "
+                     "env_file in the spec"});
+}
+
 void add_deploy(Options& options, Arguments& arguments) {
   DeployArguments& deploy = std::get<DeployArguments>(arguments);
   options.push_back(
@@ -493,9 +499,7 @@ void add_deploy(Options& options, Arguments& arguments) {
        "FILE",
        "Deploy this stack file without a spec, as docker stack deploy does; repeatable. - reads standard input",
        {.commas = true}});
-  options.push_back({"--env-file", &deploy.env_files, "FILE",
-                     "Read values for variables from FILE; repeatable. The shell overrides it, and it overrides "
-                     "env_file in the spec"});
+  add_env_files(options, deploy.env_files);
   add_shared(options, deploy.places);
   options.push_back(
       {"--check,--dry-run", &deploy.check, "", "List the changes and make all checks, but change nothing"});
@@ -504,6 +508,8 @@ void add_deploy(Options& options, Arguments& arguments) {
                      "",
                      "Change nothing, and wait until the Swarm runs what the files say",
                      {.excludes = "--check"}});
+  options.push_back(
+      {"-y,--yes", &deploy.yes, "", "On a terminal, do not ask before a service is restarted or removed"});
   options.push_back(
       {"--prune", &deploy.prune, "",
        "Remove services that the files no longer have, and unused older versions of secrets and configs"});
@@ -537,6 +543,7 @@ void add_drift(Options& options, Arguments& arguments) {
   DriftArguments& drift = std::get<DriftArguments>(arguments);
   add_spec(options, drift.spec);
   add_dump(options, drift.dump, drift.swarm);
+  add_env_files(options, drift.env_files);
   options.push_back(choice("--format", drift.format, kFormat, {"text", "json"}));
   add_root(options, drift.root);
 }

@@ -9,7 +9,10 @@
 #include "cli/commands/deploy_input.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/deploying/rollout.hpp"
+#include "cli/docker/other_managers.hpp"
 #include "cli/process/interruption.hpp"
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/operations/deploy/change_list.hpp"
 #include "planner/operations/deploy/needed_paths.hpp"
 
@@ -32,14 +35,8 @@ planner::deploy::LocalMachine machine_of_operator() {
 #endif
 }
 
-Message with_other_managers(const Error& error, const std::vector<std::string>& managers) {
-  const char* present = std::getenv("DOCKER_HOST");
-  Message lines;
-  for (const std::string& host : managers)
-    if (present == nullptr || host != present) lines += Message("\n  export DOCKER_HOST={}", host);
-  if (lines.empty()) return Message("{}", Lines{error.what()});
-  return Message("{}\nTo reach a manager of the spec, run one of these:{}", Lines{error.what()}, lines);
-}
+/// A CI job may have a terminal, but nobody sits at it.
+bool is_watched(const Streams& streams) { return streams.terminal_err && std::getenv("CI") == nullptr; }
 
 class DeployCommand {
  public:
@@ -49,8 +46,10 @@ class DeployCommand {
         streams_(streams),
         engine_(arguments.context),
         reader_(engine_) {
-    convert_stacks(input, engine_, streams);
+    convert_stacks(
+        input, [&] { return engine_.api_version(); }, streams);
     swarm_ = reader_.read_all();
+    refuse_unknown_allowances();
   }
 
   ExitCode run() {
@@ -58,32 +57,76 @@ class DeployCommand {
     compare();
     if (!changes_.refusals.empty()) return refuse(changes_.refusals);
     if (arguments_.check) return succeed("checked", "The checks passed. Nothing was changed.");
-
+    if (!is_confirmed())
+      return fail("refused", {"nothing was changed",
+                              {{"", "The answer was not yes.", "To deploy without this question, add --yes"}}});
     exit_when_interrupted(
         "\nswarmplan: interrupted. Swarm continues the updates that have started. Run the same command again to "
         "finish.\n");
     const planner::deploy::Check plan{request_, swarm_, changes_};
-    Rollout rollout(engine_, reader_, plan, {*arguments_.timeout, !arguments_.detach, !arguments_.quiet}, streams_);
+    const RolloutOptions options{.timeout = *arguments_.timeout,
+                                 .waits = !arguments_.detach,
+                                 .shows_progress = !arguments_.quiet,
+                                 .shows_logs = is_watched(streams_) && !is_json()};
+    Rollout rollout(engine_, reader_, plan, options, streams_);
     if (const std::vector<Problem> refusals = rollout.compare_secrets(); !refusals.empty()) return refuse(refusals);
     const std::optional<RolloutFailure> failure = arguments_.wait ? rollout.wait() : rollout.deploy();
     tell_notes();
     if (failure) return fail("failed", *failure);
-    if (!changes_.unconfirmed.empty())
-      return fail("failed", {"the services run, but not all images are confirmed", changes_.unconfirmed});
+    if (!changes_.unconfirmed.empty()) return fail("failed", {unconfirmed_headline(), changes_.unconfirmed});
     return succeed("deployed", last_line());
   }
 
  private:
   bool is_json() const { return arguments_.format == "json"; }
 
+  void refuse_unknown_allowances() const {
+    const std::vector<std::string> unknown = planner::deploy::unknown_allowances(request_, swarm_);
+    if (unknown.empty()) return;
+    const std::string name = unknown.front().substr(unknown.front().find(':') + 1);
+    const std::string meant = planner::deploy::service_meant(request_, name);
+    throw Error(ExitCode::bad_input,
+                fmt::format("--allow {}: neither your files nor the Swarm have {}. {}", unknown.front(), name,
+                            meant.empty() ? "Correct the name, or remove the option" : "Did you mean " + meant + "?"));
+  }
+
+  planner::deploy::Lookups look_up_images() {
+    planner::deploy::Lookups lookups = planner::deploy::anonymous_lookups(request_, swarm_);
+    reader_.look_up(lookups);
+    fetch_logins(planner::deploy::images_for_logins(request_, lookups), request_, swarm_.api_version, streams_);
+    planner::deploy::Lookups with_logins = planner::deploy::lookups_with_logins(request_, swarm_, lookups);
+    reader_.look_up(with_logins);
+    lookups.merge(with_logins);
+    return lookups;
+  }
+
+  bool is_confirmed() {
+    const std::string question = planner::deploy::question_before(changes_);
+    const bool is_asked = !arguments_.yes && !arguments_.detach && streams_.terminal_in && is_watched(streams_);
+    if (question.empty() || !is_asked) return true;
+    if (is_json() || !streams_.columns_out) tell(streams_, "{}", Lines{planner::deploy::list_of_changes(changes_)});
+    tell(streams_, "{}", question);
+    streams_.err.flush();
+    std::string answer;
+    if (!std::getline(streams_.in, answer)) tell(streams_, "\n");
+    return planner::text::same_word(answer, "y") || planner::text::same_word(answer, "yes");
+  }
+
+  const char* unconfirmed_headline() const {
+    const auto is_of_image = [](const Problem& problem) { return problem.allow.empty(); };
+    return std::ranges::all_of(changes_.unconfirmed, is_of_image)
+               ? "the services run, but not all images are confirmed"
+               : "all changes are deployed, but not every service runs";
+  }
+
   void compare() {
     if (arguments_.wait) {
       changes_ = planner::deploy::plan_wait(request_, swarm_);
       return;
     }
-    planner::deploy::Lookups lookups = planner::deploy::lookups_for(request_, swarm_);
-    if (!planner::deploy::other_swarm(request_, swarm_)) reader_.look_up(lookups);
-    changes_ = planner::deploy::plan_deploy(request_, swarm_, lookups);
+    const bool is_other_swarm = planner::deploy::other_swarm(request_, swarm_).has_value();
+    changes_ =
+        planner::deploy::plan_deploy(request_, swarm_, is_other_swarm ? planner::deploy::Lookups() : look_up_images());
     if (!is_json()) print(streams_, planner::deploy::list_of_changes(changes_));
     if (arguments_.check) name_what_is_unchecked();
     streams_.out.flush();
@@ -131,11 +174,11 @@ class DeployCommand {
   }
 
   const DeployArguments& arguments_;
-  const planner::deploy::Request& request_;
+  planner::deploy::Request& request_;
   Streams& streams_;
   Engine engine_;
   SwarmReader reader_;
-  planner::deploy::Swarm swarm_;
+  planner::live::Swarm swarm_;
   Changes changes_;
 };
 
@@ -146,8 +189,7 @@ ExitCode command(const DeployArguments& arguments, Streams& streams) {
   try {
     return DeployCommand(arguments, input, streams).run();
   } catch (const Error& error) {
-    if (error.exit_code != ExitCode::machine) throw;
-    throw Error(ExitCode::machine, with_other_managers(error, input.managers));
+    throw with_other_managers(error, input.managers, arguments.context);
   }
 }
 

@@ -6,7 +6,7 @@
 #include "cli/commands/commands.hpp"
 #include "cli/commands/print_values.hpp"
 #include "cli/console/colours.hpp"
-#include "cli/docker/ask_swarm.hpp"
+#include "cli/deploying/swarm_reader.hpp"
 #include "cli/files/input_files.hpp"
 #include "cli/files/input_text.hpp"
 #include "cli/process/interruption.hpp"
@@ -21,9 +21,10 @@ namespace {
 ExitCode print_live_stack(const PrintArguments& arguments, Streams& streams) {
   const bool asked = arguments.spec.empty();
   const std::string file = asked ? "the running Swarm" : shown_name(arguments.spec);
-  const std::string text = asked ? ask_swarm(arguments.context, true, true).text.text()
-                                 : read_text(arguments.spec, streams);
-  const planner::pipeline::WrittenStack written = planner::pipeline::write_live_stack(text, file, arguments.from_live);
+  const std::string text = asked ? "" : read_text(arguments.spec, streams);
+  const planner::pipeline::WrittenStack written =
+      asked ? planner::pipeline::write_live_stack(read_running_swarm(arguments.context), file, arguments.from_live)
+            : planner::pipeline::write_live_stack(text, file, arguments.from_live);
   if (!written.findings.empty()) return report_invalid(written.findings, {{file, text}}, streams);
   print(streams, written.content, Look::source);
   return ExitCode::done;

@@ -10,10 +10,11 @@
 #include "cli/arguments/mistaken_arguments.hpp"
 #include "cli/commands/spec_with_values.hpp"
 #include "cli/console/colours.hpp"
+#include "cli/console/patience.hpp"
+#include "cli/docker/other_managers.hpp"
 #include "cli/files/input_files.hpp"
-#include "planner/base/docker/address.hpp"
+#include "planner/analysis/drift/drift.hpp"
 #include "planner/base/docker/names.hpp"
-#include "planner/base/model/node_labels.hpp"
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
@@ -89,56 +90,6 @@ ClientRun client_run_of(const FilledStack& stack) {
   return run;
 }
 
-void add_stacks(SpecWithValues& values, DeployInput& input) {
-  const planner::rules::Facts& facts = values.report.facts;
-  const std::string implied = planner::model::implied_stack(facts.cluster);
-  std::map<std::string, std::vector<const planner::model::Service*>> services;
-  for (const planner::model::Service& service : facts.stack.services)
-    services[service.stack.empty() ? implied : service.stack].push_back(&service);
-  for (FilledStack& filled : values.stacks) {
-    const planner::pipeline::StopsForDeploy in_files =
-        planner::pipeline::stops_for_deploy(facts, values.needs, filled, input.request.shared);
-    RequestedStack stack{filled.name, filled.services_table, filled.as_written ? filled.files.back() : "", filled.after,
-                         std::move(filled.read)};
-    stack.stages = planner::deploy::stages_of(services[stack.name]);
-    for (const planner::text::Finding& error : filled.errors) stack.problems.push_back(problem_of(error));
-    for (const planner::pipeline::DefaultInUse& use : filled.defaults)
-      stack.doubts.push_back({{"",
-                               fmt::format("The variable {} is not set, and {}, which may set it, does not exist. With "
-                                           "its default, the deploy would change what runs.",
-                                           use.variable, use.env_file),
-                               "Set the variable in your shell, or create the file."},
-                              {{use.service, use.setting}}});
-    for (const planner::pipeline::StoppingFinding& stop : values.stops)
-      if (stop.stack == stack.name) stack.doubts.push_back(doubt_of(stop));
-    for (const planner::pipeline::StoppingFinding& stop : in_files.stops) stack.doubts.push_back(doubt_of(stop));
-    for (planner::pipeline::FilledObject& object : filled.inline_objects)
-      if (object.content)
-        stack.contents[{object.kind, object.name}] = std::move(*object.content);
-      else
-        stack.lacking_variables[{object.kind, object.name}] = object.variable;
-    stack.with_local_data = in_files.with_local_data;
-    stack.allows_two_writers = in_files.allows_two_writers;
-    stack.allows_plain_overlays = in_files.allows_plain_overlays;
-    input.request.stacks.push_back(std::move(stack));
-    input.runs.push_back(client_run_of(filled));
-  }
-}
-
-std::vector<std::string> hosts_of_managers(const planner::model::Cluster& cluster) {
-  std::vector<std::string> hosts;
-  const std::string& user = cluster.network.ssh_user;
-  for (const planner::model::NodeIndex index : planner::model::managers_of(cluster.topology)) {
-    const planner::model::Node& node = cluster.topology.nodes[index];
-    std::string host = !node.public_address.empty() ? node.public_address
-                       : !node.address.empty()      ? node.address
-                                                    : node.id;
-    if (planner::docker::is_ipv6(host)) host = "[" + host + "]";
-    hosts.push_back("ssh://" + (user.empty() ? host : user + "@" + host));
-  }
-  return hosts;
-}
-
 void read_stack_files(const DeployArguments& arguments, DeployInput& input, Streams& streams) {
   if (arguments.words.size() != 1)
     throw Error(ExitCode::bad_input, "-c needs the name of one stack, as in: swarmplan deploy -c stack.yml shop");
@@ -190,6 +141,8 @@ void read_spec_and_names(const DeployArguments& arguments, DeployInput& input, S
   request.spec =
       planner::deploy::facts_of_spec(values.report.facts.file, values.report.facts.cluster, values.report.facts.stack);
   request.command = command_with(specs, arguments);
+  request.labels_command =
+      planner::drift::Commands{specs.empty() ? kDefaultSpec : specs.front(), arguments.context}.labels().words;
   input.managers = hosts_of_managers(cluster);
 
   refuse_unknown_names(request);
@@ -202,6 +155,45 @@ void read_spec_and_names(const DeployArguments& arguments, DeployInput& input, S
 
 }  // namespace
 
+void add_stacks(SpecWithValues& values, DeployInput& input) {
+  const planner::rules::Facts& facts = values.report.facts;
+  const std::string implied = planner::model::implied_stack(facts.cluster);
+  std::map<std::string, std::vector<const planner::model::Service*>> services;
+  for (const planner::model::Service& service : facts.stack.services)
+    services[service.stack.empty() ? implied : service.stack].push_back(&service);
+  for (FilledStack& filled : values.stacks) {
+    const planner::pipeline::StopsForDeploy in_files =
+        planner::pipeline::stops_for_deploy(facts, values.needs, filled, input.request.shared);
+    RequestedStack stack{filled.name, filled.services_table, filled.as_written ? filled.files.back() : "", filled.after,
+                         std::move(filled.read)};
+    stack.stages = planner::deploy::stages_of(services[stack.name]);
+    for (const planner::text::Finding& error : filled.errors) stack.problems.push_back(problem_of(error));
+    for (const planner::pipeline::DefaultInUse& use : filled.defaults)
+      stack.doubts.push_back({{"",
+                               fmt::format("The variable {} is not set, and {}, which may set it, does not exist. With "
+                                           "its default, the deploy would change what runs.",
+                                           use.variable, use.env_file),
+                               "Set the variable in your shell, or create the file."},
+                              {{use.service, use.setting}}});
+    for (const planner::pipeline::DefaultInUse& use : filled.defaults)
+      stack.defaulted.push_back({use.service, use.setting});
+    stack.unset_names = std::move(filled.unset_names);
+    for (const planner::pipeline::StoppingFinding& stop : values.stops)
+      if (stop.stack == stack.name) stack.doubts.push_back(doubt_of(stop));
+    for (const planner::pipeline::StoppingFinding& stop : in_files.stops) stack.doubts.push_back(doubt_of(stop));
+    for (planner::pipeline::FilledObject& object : filled.inline_objects)
+      if (object.content)
+        stack.contents[{object.kind, object.name}] = std::move(*object.content);
+      else
+        stack.lacking_variables[{object.kind, object.name}] = object.variable;
+    stack.with_local_data = in_files.with_local_data;
+    stack.allows_two_writers = in_files.allows_two_writers;
+    stack.allows_plain_overlays = in_files.allows_plain_overlays;
+    input.request.stacks.push_back(std::move(stack));
+    input.runs.push_back(client_run_of(filled));
+  }
+}
+
 DeployInput read_deploy_input(const DeployArguments& arguments, Streams& streams) {
   DeployInput input{request_with_options(arguments)};
   if (arguments.files.empty())
@@ -211,36 +203,60 @@ DeployInput read_deploy_input(const DeployArguments& arguments, Streams& streams
   return input;
 }
 
-void convert_stacks(DeployInput& input, Engine& engine, Streams& streams) {
-  std::vector<RequestedStack*> stacks;
+std::vector<std::optional<Outcome>> record_request(DeployInput& input,
+                                                   const std::function<std::string()>& api_version) {
+  std::vector<RequestedStack>& stacks = input.request.stacks;
+  std::vector<std::size_t> needed;
   std::vector<ClientRun> runs;
-  for (std::size_t i = 0; i < input.runs.size(); ++i)
-    if (RequestedStack& stack = input.request.stacks[i]; stack.problems.empty() && input.request.needs(stack)) {
-      stacks.push_back(&stack);
-      runs.push_back(std::move(input.runs[i]));
+  for (std::size_t i = 0; i < stacks.size(); ++i)
+    if (stacks[i].problems.empty() && input.request.needs(stacks[i])) {
+      needed.push_back(i);
+      runs.push_back(input.runs[i]);
     }
-  const std::vector<Recording> recordings = record_stacks(runs, [&] { return engine.api_version(); });
-  for (std::size_t i = 0; i < stacks.size(); ++i) {
-    const Recording& recording = recordings[i];
-    const std::string& warnings = recording.outcome.err;
-    if (recording.outcome.timed_out)
-      throw Error(
-          ExitCode::machine,
-          fmt::format("the Docker client did not finish converting the stack {}. It may wait for a credential helper",
-                      stacks[i]->name));
-    if (const bool is_deployed = input.request.has_part_of(*stacks[i]); is_deployed && !recording.outcome.ok())
-      throw Error(ExitCode::bad_input,
-                  Message("nothing was changed, because Docker rejects the stack {}{}:\n{}", stacks[i]->name,
-                          stacks[i]->is_converted() ? "" : fmt::format(" in {}", fmt::join(runs[i].files, ", ")),
-                          Lines{without_last_newline(warnings)}));
-    else if (is_deployed)
-      tell(streams, "{}", Lines{warnings});
-    if (!recording.outcome.ok()) continue;
-    if (!recording.login_failure.empty())
-      tell(streams, "note: Docker could not read your registry logins: {}\n", recording.login_failure);
+  std::vector<Recording> recordings = record_stacks(runs, api_version);
+  std::vector<std::optional<Outcome>> outcomes(stacks.size());
+  for (std::size_t i = 0; i < needed.size(); ++i) {
+    RequestedStack& stack = stacks[needed[i]];
+    if (recordings[i].outcome.timed_out)
+      throw Error(ExitCode::machine, "the Docker client did not finish converting the stack " + stack.name);
     std::vector<planner::deploy::Recorded> requests;
-    for (const auto& [kind, body, login] : recording.requests) requests.push_back({kind, body, login});
-    planner::deploy::add_recorded(*stacks[i], requests);
+    for (const RecordedRequest& request : recordings[i].requests) requests.push_back({request.kind, request.body});
+    if (recordings[i].outcome.ok()) planner::deploy::add_recorded(stack, requests);
+    outcomes[needed[i]] = std::move(recordings[i].outcome);
+  }
+  return outcomes;
+}
+
+void convert_stacks(DeployInput& input, const std::function<std::string()>& api_version, Streams& streams) {
+  const std::vector<std::optional<Outcome>> outcomes = record_request(input, api_version);
+  for (std::size_t i = 0; i < outcomes.size(); ++i) {
+    const RequestedStack& stack = input.request.stacks[i];
+    const std::optional<Outcome>& outcome = outcomes[i];
+    if (!outcome || !input.request.has_part_of(stack)) continue;
+    if (!outcome->ok())
+      throw Error(ExitCode::bad_input,
+                  Message("nothing was changed, because Docker rejects the stack {}{}:\n{}", stack.name,
+                          stack.is_converted() ? "" : fmt::format(" in {}", fmt::join(input.runs[i].files, ", ")),
+                          Lines{without_last_newline(outcome->err)}));
+    tell(streams, "{}", Lines{outcome->err});
+  }
+}
+
+void fetch_logins(const std::vector<std::string>& images, planner::deploy::Request& request,
+                  const std::string& api_version, Streams& streams) {
+  if (images.empty()) return;
+  std::vector<ClientRun> runs;
+  for (const std::string& image : images) runs.push_back(run_for_login(image));
+  std::optional<Patience> patience(std::in_place, streams, "waiting for your registry login");
+  const std::vector<Recording> recordings = record_stacks(runs, [&] { return api_version; });
+  patience.reset();
+  for (std::size_t i = 0; i < images.size(); ++i) {
+    const Outcome& outcome = recordings[i].outcome;
+    if (!outcome.ok())
+      tell(streams, "note: Docker could not read your login for {}: {}\n", images[i],
+           Lines{outcome.timed_out ? "the credential helper did not answer" : without_last_newline(outcome.err)});
+    for (const RecordedRequest& recorded : recordings[i].requests)
+      planner::deploy::add_login(request, images[i], recorded.login);
   }
 }
 

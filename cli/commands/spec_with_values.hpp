@@ -17,6 +17,12 @@ struct SpecWithValues {
   planner::application::DataNeeds needs = {};
 };
 
+/// Returns nullopt if the spec is invalid, and `errors` then says why. `inputs` must have the variables of the shell.
+std::optional<SpecWithValues> spec_with_values(const std::string& text, const std::string& file,
+                                               const planner::model::InputFiles& inputs,
+                                               const planner::model::Variables& shell,
+                                               std::vector<planner::text::Finding>& errors);
+
 /// The shell wins over `env_files`, which win over those of the spec. If the spec is invalid, this function prints the
 /// findings and throws Error with exit code 2.
 SpecWithValues read_spec_with_values(const std::string& spec, const std::vector<std::string>& env_files,

@@ -54,6 +54,7 @@ struct Streams {
   bool may_give_up_rights = false;  // the process does nothing else
   bool links_out = false;           // a terminal that knows links
   bool may_limit_memory = false;    // the process does nothing else, and has no sanitizer
+  bool terminal_in = false;         // somebody can answer a question
 };
 
 }  // namespace cli::inline console

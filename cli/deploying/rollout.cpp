@@ -12,6 +12,7 @@
 #include "cli/process/process.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/operations/deploy/service_data.hpp"
+#include "planner/operations/deploy/task_log.hpp"
 
 namespace cli {
 inline namespace deploying {
@@ -63,7 +64,7 @@ Rollout::Rollout(Engine& engine, SwarmReader& reader, const deploy::Check& plan,
       options_(options),
       streams_(streams),
       sender_(engine, plan.swarm),
-      watch_(plan.swarm, now(), options.timeout) {}
+      watch_(plan.swarm, now(), options.timeout, plan.request.with_registry_auth) {}
 
 void Rollout::show(const std::string& line) {
   if (options_.shows_progress) tell(streams_, "  {}\n", line);
@@ -136,6 +137,18 @@ std::optional<Problem> Rollout::send_service(const deploy::ServiceChange& servic
   return sender_.send(service);
 }
 
+void Rollout::add_logs(Stacks stacks, RolloutFailure& failure) {
+  for (const deploy::StackChanges& stack : stacks)
+    for (const deploy::ServiceChange& service : stack.services) {
+      const auto problem = std::ranges::find(failure.problems, service.name(), &Problem::service);
+      if (problem == failure.problems.end() || problem->task.empty()) continue;
+      const std::vector<std::string> lines = deploy::masked_log(reader_.read_log(problem->task), *stack.stack, service);
+      if (!lines.empty())
+        failure.remarks.push_back(fmt::format("The log of the failed task of {} ends with:", service.name()));
+      for (const std::string& line : lines) failure.remarks.push_back("  " + line);
+    }
+}
+
 /// An update would run a job again, so only its removal ends the retries.
 void Rollout::stop_retries(const deploy::Progress& progress, RolloutFailure& failure) {
   for (const auto& [name, id] : progress.retried_jobs) {
@@ -154,6 +167,7 @@ RolloutFailure Rollout::failure_of(Stacks stacks, const deploy::Progress& progre
                                                               names, options_.timeout)
                                                 : fmt::format("the deploy of {} has failed", names),
                          progress.problems};
+  if (options_.shows_logs) add_logs(stacks, failure);  // A job loses its logs when it is removed.
   if (may_change_swarm_) stop_retries(progress, failure);
   if (latest_) std::ranges::move(deploy::data_lost_in(plan_, *latest_), std::back_inserter(failure.problems));
   if (!progress.working.empty())

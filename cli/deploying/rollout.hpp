@@ -18,6 +18,8 @@ struct RolloutOptions {
   int timeout = 0;  // seconds without progress
   bool waits = true;
   bool shows_progress = true;
+  /// A log may hold the content of an external secret, so only a person gets to see it.
+  bool shows_logs = false;
 };
 
 struct RolloutFailure {
@@ -52,6 +54,7 @@ class Rollout {
   std::optional<Problem> send_service(const planner::deploy::ServiceChange& service);
   std::optional<RolloutFailure> wait_for(Stacks stacks, const Services& services, int longest_watch);
   RolloutFailure failure_of(Stacks stacks, const planner::deploy::Progress& progress);
+  void add_logs(Stacks stacks, RolloutFailure& failure);
   void stop_retries(const planner::deploy::Progress& progress, RolloutFailure& failure);
   std::optional<RolloutFailure> finish();
   void show(const std::string& line);
@@ -64,7 +67,7 @@ class Rollout {
   planner::deploy::Watch watch_;
   bool is_first_state_fresh_ = true;  // Nothing was sent or awaited since the Swarm was read.
   bool may_change_swarm_ = false;
-  std::optional<planner::deploy::Swarm> latest_;
+  std::optional<planner::live::Swarm> latest_;
 };
 
 }  // namespace deploying

@@ -20,7 +20,7 @@ using planner::deploy::Reread;
 constexpr int kMostAttempts = 10;
 constexpr int kBadRequest = 400, kNotFound = 404, kConflict = 409;
 
-std::string path_of_object(const planner::deploy::Object& object) {
+std::string path_of_object(const planner::live::Object& object) {
   return fmt::format("/{}s/{}", object.kind, url_encoded(object.id));
 }
 
@@ -51,11 +51,13 @@ Problem changed_meanwhile(const std::string& service) {
 
 }  // namespace
 
-Sender::Sender(Engine& engine, const planner::deploy::Swarm& swarm) : engine_(engine), swarm_(swarm) {
+Sender::Sender(Engine& engine, const planner::live::Swarm& swarm) : engine_(engine), swarm_(swarm) {
   for (const auto& [key, object] : swarm.objects) ids_[key] = object.id;
+  for (const planner::live::Network& network : swarm.networks)
+    if (!network.is_local) ids_[{network.kind, network.name}] = network.id;
 }
 
-HttpReply Sender::update_object(const planner::deploy::Object& running, const std::string& body) {
+HttpReply Sender::update_object(const planner::live::Object& running, const std::string& body) {
   const std::string path = path_of_object(running);
   HttpReply reply;
   std::int64_t version = running.version;
@@ -78,7 +80,7 @@ std::optional<Problem> Sender::compare_secret(const planner::deploy::RequestedSt
 }
 
 std::optional<Problem> Sender::send(const planner::deploy::ObjectChange& change) {
-  const planner::deploy::Object& object = change.object();
+  const planner::live::Object& object = change.object();
   const std::string what = "the " + object.shown();
   if (change.action == Action::remove) {
     const HttpReply reply = engine_.ask({path_of_object(object), "DELETE"});
@@ -108,15 +110,15 @@ std::optional<Problem> Sender::remove_service(const std::string& name, const std
   return std::nullopt;
 }
 
-std::optional<Problem> Sender::await_removal(const planner::deploy::RunningService& removed, double limit) {
-  const auto has_stopped = [&](const planner::deploy::Task& task) {
-    if (!planner::deploy::is_seen_running(task, swarm_)) return true;
+std::optional<Problem> Sender::await_removal(const planner::live::RunningService& removed, double limit) {
+  const auto has_stopped = [&](const planner::live::Task& task) {
+    if (!planner::live::is_seen_running(task, swarm_)) return true;
     const HttpReply reply = engine_.ask({"/tasks/" + url_encoded(task.id)});
     return reply.status == kNotFound || (reply.ok() && !planner::deploy::has_running_state(reply.body));
   };
   if (wait_until(limit, [&] { return std::ranges::all_of(removed.tasks, has_stopped); })) return std::nullopt;
-  return Problem{removed.name(),
-                 fmt::format("{} is removed, but its tasks still run after {} seconds.", removed.name(), limit),
+  return Problem{removed.name,
+                 fmt::format("{} is removed, but its tasks still run after {} seconds.", removed.name, limit),
                  "Run the same command again when they have stopped."};
 }
 
@@ -125,7 +127,8 @@ std::optional<Problem> Sender::create_service(const planner::deploy::ServiceChan
   if (reply.ok()) return std::nullopt;
   if (reply.status == kConflict) return changed_meanwhile(change.name());
   Problem problem = failure_to("create", change.name(), reply, change.name());
-  if (reply.status == kNotFound)
+  // Up to Docker 29.10, the status is 500 for a missing network, so only the words tell.
+  if (const std::string words = message_of(reply); words.find("network ") != words.npos && words.ends_with("not found"))
     problem.fix =
         "After docker stack rm, Swarm needs some seconds to remove a network. Then run the same command again.";
   return problem;
@@ -141,7 +144,7 @@ std::optional<Problem> Sender::update_service(const planner::deploy::ServiceChan
     const HttpReply present = engine_.ask({path});
     if (present.status == kNotFound) return changed_meanwhile(change.name());
     if (!present.ok()) break;
-    const Reread reread = planner::deploy::reread_service(change, present.body, swarm_.networks);
+    const Reread reread = planner::deploy::reread_service(change, present.body, swarm_.network_names);
     if (reread.state == Reread::State::as_sent) return std::nullopt;
     if (reread.state == Reread::State::changed) return changed_meanwhile(change.name());
     const bool is_refused = reply.status != 0 && reread.version == version;

@@ -16,7 +16,7 @@ using planner::deploy::Problem;
 class Sender {
  public:
   /// Both must outlive this object. `swarm` is the state with which the changes were compared.
-  Sender(Engine& engine, const planner::deploy::Swarm& swarm);
+  Sender(Engine& engine, const planner::live::Swarm& swarm);
 
   /// Has Swarm compare a secret that keeps its name with its file. That changes nothing but its version.
   std::optional<Problem> compare_secret(const planner::deploy::RequestedStack& stack,
@@ -27,16 +27,16 @@ class Sender {
   std::optional<Problem> remove_service(const std::string& name, const std::string& id);
 
   /// Waits for at most `limit` seconds until the tasks of a removed service have stopped.
-  std::optional<Problem> await_removal(const planner::deploy::RunningService& removed, double limit);
+  std::optional<Problem> await_removal(const planner::live::RunningService& removed, double limit);
 
  private:
-  HttpReply update_object(const planner::deploy::Object& running, const std::string& body);
+  HttpReply update_object(const planner::live::Object& running, const std::string& body);
   HttpRequest request_for(const planner::deploy::ServiceChange& change, std::string path) const;
   std::optional<Problem> create_service(const planner::deploy::ServiceChange& change);
   std::optional<Problem> update_service(const planner::deploy::ServiceChange& change);
 
   Engine& engine_;
-  const planner::deploy::Swarm& swarm_;
+  const planner::live::Swarm& swarm_;
   planner::deploy::ObjectIds ids_;
 };
 

@@ -5,9 +5,9 @@
 namespace cli {
 inline namespace deploying {
 
-using planner::deploy::SwarmAnswers;
+using planner::live::SwarmAnswers;
 
-std::optional<planner::deploy::Swarm> SwarmReader::read(const std::vector<Question>& questions) {
+std::optional<planner::live::Swarm> SwarmReader::read(const std::vector<Question>& questions) {
   std::vector<HttpRequest> requests;
   for (const Question& question : questions) requests.push_back({question.first});
   std::vector<HttpReply> replies = engine_.ask(requests);
@@ -19,11 +19,11 @@ std::optional<planner::deploy::Swarm> SwarmReader::read(const std::vector<Questi
     answers.*questions[i].second = std::move(replies[i].body);
   }
   answers.api_version = engine_.api_version();
-  std::optional<planner::deploy::Swarm> swarm = planner::deploy::read_swarm(answers);
-  if (!swarm || swarm->unlisted_networks.empty()) return swarm;
+  std::optional<planner::live::Swarm> swarm = planner::live::read_swarm(answers);
+  if (!swarm || unlisted_networks(*swarm).empty()) return swarm;
 
   requests.clear();
-  for (const std::string& id : swarm->unlisted_networks)
+  for (const std::string& id : unlisted_networks(*swarm))
     requests.push_back({"/networks/" + url_encoded(id) + "?scope=swarm"});
   for (HttpReply& reply : engine_.ask(requests)) {
     if (reply.status == 404) continue;  // Its service has been removed meanwhile.
@@ -34,28 +34,35 @@ std::optional<planner::deploy::Swarm> SwarmReader::read(const std::vector<Questi
     single_networks_.push_back(std::move(reply.body));
   }
   answers.single_networks = single_networks_;
-  return planner::deploy::read_swarm(answers);
+  return planner::live::read_swarm(answers);
 }
 
-planner::deploy::Swarm SwarmReader::read_all() {
-  std::optional<planner::deploy::Swarm> swarm = read({{"/nodes", &SwarmAnswers::nodes},
-                                                      {"/info", &SwarmAnswers::info},
-                                                      {"/services", &SwarmAnswers::services},
-                                                      {"/tasks", &SwarmAnswers::tasks},
-                                                      {"/networks", &SwarmAnswers::networks},
-                                                      {"/secrets", &SwarmAnswers::secrets},
-                                                      {"/configs", &SwarmAnswers::configs}});
+planner::live::Swarm SwarmReader::read_all() {
+  std::optional<planner::live::Swarm> swarm = read({{"/nodes", &SwarmAnswers::nodes},
+                                                    {"/info", &SwarmAnswers::info},
+                                                    {"/services", &SwarmAnswers::services},
+                                                    {"/tasks", &SwarmAnswers::tasks},
+                                                    {"/networks", &SwarmAnswers::networks},
+                                                    {"/secrets", &SwarmAnswers::secrets},
+                                                    {"/configs", &SwarmAnswers::configs}});
   if (!swarm) engine_.refuse(failed_);
   return std::move(*swarm);
 }
 
-std::optional<planner::deploy::Swarm> SwarmReader::read_progress(const std::string& stack) {
+std::optional<planner::live::Swarm> SwarmReader::read_progress(const std::string& stack) {
   const std::string label = fmt::format("{}{}{}", planner::model::kStackLabel, stack.empty() ? "" : "=", stack);
   const std::string filter = "?filters=" + url_encoded(R"({"label":{")" + label + R"(":true}})");
   return read({{"/nodes", &SwarmAnswers::nodes},
                {"/services" + filter, &SwarmAnswers::services},
                {"/tasks" + filter, &SwarmAnswers::tasks},
                {"/networks", &SwarmAnswers::networks}});
+}
+
+std::string SwarmReader::read_log(const std::string& task) {
+  constexpr double kSilentNode = 10;  // seconds
+  HttpReply reply =
+      engine_.ask({.path = "/tasks/" + url_encoded(task) + "/logs?stdout=1&stderr=1&tail=10", .limit = kSilentNode});
+  return reply.ok() ? std::move(reply.body) : "";
 }
 
 void SwarmReader::look_up(planner::deploy::Lookups& lookups) {
@@ -71,6 +78,11 @@ void SwarmReader::look_up(planner::deploy::Lookups& lookups) {
     answer = {reply->ok(), reply->ok() ? reply->body : message_of(*reply)};
     ++reply;
   }
+}
+
+planner::live::Swarm read_running_swarm(const std::string& context) {
+  Engine engine(context);
+  return SwarmReader(engine).read_all();
 }
 
 }  // namespace deploying

@@ -154,7 +154,7 @@ std::vector<std::string> cluster_in(const std::string& body) {
 
 }  // namespace
 
-planner::report::Snapshot ask_swarm(const std::string& context, bool environment, bool options, bool in_memory) {
+planner::report::Snapshot ask_swarm(const std::string& context, bool environment, bool in_memory) {
   Engine engine(context);
   // This request goes alone, because without a leader each one takes 20 seconds to fail.
   const std::string nodes = get_all(engine, {"/nodes"}, HttpRequest().limit).front();
@@ -176,7 +176,7 @@ planner::report::Snapshot ask_swarm(const std::string& context, bool environment
   append_objects(objects_in(secrets), answers);
   append_objects(objects_in(configs), answers);
 
-  planner::report::Snapshot snapshot = planner::report::make_snapshot(answers, environment, options, in_memory);
+  planner::report::Snapshot snapshot = planner::report::make_snapshot(answers, environment, in_memory);
   if (snapshot.text.empty()) refuse_other_than_json();
   return snapshot;
 }

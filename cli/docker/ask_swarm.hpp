@@ -9,7 +9,6 @@ namespace cli {
 
 /// The client's current context, unless `context` names another. Throws Error with exit code 3 if there is no Docker,
 /// no permission, no manager, or no answer in time.
-planner::report::Snapshot ask_swarm(const std::string& context, bool environment, bool options = false,
-                                    bool in_memory = false);
+planner::report::Snapshot ask_swarm(const std::string& context, bool environment, bool in_memory = false);
 
 }  // namespace cli

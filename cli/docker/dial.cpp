@@ -59,6 +59,8 @@ std::vector<std::string> client_for(const std::string& context) {
 
 }  // namespace
 
+bool has_docker() { return !program_in_path("docker").empty(); }
+
 std::string find_docker() {
   std::string program = program_in_path("docker");
   if (program.empty())

@@ -9,6 +9,8 @@
 namespace cli {
 inline namespace docker_api {
 
+bool has_docker();
+
 /// Returns the path of the Docker client. Throws Error with exit code 3 if it is not in PATH.
 std::string find_docker();
 

@@ -49,6 +49,7 @@ nlohmann::json objects_named_in(std::string query) {
 HttpReply answer_as_empty_swarm(const HttpRequest& request, const std::function<std::string()>& api_version,
                                 Recording& recording) {
   const ApiPath path = parts_of(request.path);
+  recording.has_connected = true;
   if (path.collection == "_ping")
     return {.status = 200, .headers = {{"Api-Version", api_version()}, {"Ostype", "linux"}}};
   if (!path.version.empty()) recording.api_version = path.version;

@@ -21,9 +21,8 @@ namespace {
 /// The whole path of a socket has at most 103 bytes on macOS.
 constexpr std::size_t kLongestTemporaryFolder = 70;
 
-std::string temporary_folder() {
-  const std::string folder = own_variable("TMPDIR");
-  return folder.starts_with('/') && folder.size() <= kLongestTemporaryFolder ? folder : "/tmp";
+bool suits_sockets(const std::string& folder) {
+  return folder.starts_with('/') && folder.size() <= kLongestTemporaryFolder;
 }
 
 int without_blocking(int socket) {
@@ -37,10 +36,17 @@ bool may_try_again() { return errno == EAGAIN || errno == EINTR; }
 
 }  // namespace
 
-SocketFolder::SocketFolder() : path_(temporary_folder() + "/swarmplan.XXXXXX") {
+std::vector<std::string> places_for_sockets() {
+  const std::string temporary = own_variable("TMPDIR"), home = own_variable("HOME");
+  std::vector<std::string> places{suits_sockets(temporary) ? temporary : "/tmp"};
+  if (suits_sockets(home) && home != places.front()) places.push_back(home);
+  return places;
+}
+
+SocketFolder::SocketFolder(const std::string& place) : path_(place + "/swarmplan.XXXXXX") {
   if (mkdtemp(path_.data()) == nullptr)
-    throw Error(ExitCode::machine, fmt::format("cannot create a folder in {}: {}; name another one in TMPDIR",
-                                               temporary_folder(), std::strerror(errno)));
+    throw Error(ExitCode::machine, fmt::format("cannot create a folder in {}: {}; name another one in TMPDIR", place,
+                                               std::strerror(errno)));
   // The input of this shell ends when this process does.
   remover_.emplace(Command{{"/bin/sh", "-c", R"(read -r line; command -p rm -rf -- "$0")", path_}, {}},
                    ChildOptions{.outlives_us = true});

@@ -14,12 +14,15 @@
 namespace cli {
 inline namespace docker_api {
 
-/// A new folder with the mode 700, whose path is short enough for sockets. It is removed even if this process is
-/// killed.
+/// Returns the folders to try, whose paths are short enough for sockets. Docker's snap has a /tmp of its own, and sees
+/// the home folder.
+std::vector<std::string> places_for_sockets();
+
+/// A new folder with the mode 700. It is removed even if this process is killed.
 class SocketFolder {
  public:
   /// Throws Error with exit code 3 if the folder cannot be made.
-  SocketFolder();
+  explicit SocketFolder(const std::string& place = places_for_sockets().front());
   ~SocketFolder();
 
   const std::string& path() const { return path_; }

@@ -3,14 +3,15 @@
 #include "cli/docker/recorder.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <filesystem>
 #include <list>
-#include <map>
 #include <nlohmann/json.hpp>
 #include <sstream>
 
+#include "cli/console/error.hpp"
 #include "cli/docker/dial.hpp"
 #include "cli/docker/empty_swarm.hpp"
 #include "cli/docker/private_socket.hpp"
@@ -23,25 +24,6 @@ namespace {
 constexpr std::size_t kClientsAtOnce = 8;
 constexpr double kSecondsToConvert = 90;  // This includes the wait for the engine's version.
 
-enum class Logins { read, left_out };
-
-/// The client runs once for each of these.
-struct Attempt {
-  const ClientRun* run;
-  Logins logins;
-  Recording* recording;
-};
-
-/// Returns those of our variables that the stack must not see, but that lead to the user's logins.
-std::vector<std::string> withheld_variables(const ClientRun& run) {
-  std::vector<std::string> withheld;
-  for (const char* name : {"HOME", "PATH"}) {
-    const std::string start = std::string(name) + "=", entry = start + own_variable(name);
-    if (entry != start && std::ranges::count(run.environment, entry) == 0) withheld.push_back(entry);
-  }
-  return withheld;
-}
-
 /// The client reads each -c as a line of CSV.
 std::string as_csv_field(const std::string& path) {
   std::string field = "\"";
@@ -53,23 +35,17 @@ void remove_variable(std::vector<std::string>& environment, const std::string& n
   std::erase_if(environment, [&](const std::string& entry) { return entry.starts_with(name + "="); });
 }
 
-Command client_command(const ClientRun& run, const std::string& socket, Logins logins) {
+Command client_command(const ClientRun& run, const std::string& socket) {
   std::vector<std::string> words{find_docker(), "-H", "unix://" + socket, "--tls=false"};
   if (const std::string config = own_variable("DOCKER_CONFIG"); !config.empty())
     words.insert(words.end(), {"--config", std::filesystem::absolute(config).string()});
   words.insert(words.end(), {"stack", "deploy", "--resolve-image", "never"});
-  if (logins == Logins::read) words.emplace_back("--with-registry-auth");
+  if (run.with_logins) words.emplace_back("--with-registry-auth");
   for (const std::string& file : run.files) words.insert(words.end(), {"-c", as_csv_field(file)});
   words.insert(words.end(), {"--", run.stack});
 
   std::vector<std::string> environment = run.environment;
   remove_variable(environment, "DOCKER_TLS_VERIFY");
-  if (logins == Logins::read) {
-    for (const std::string& entry : withheld_variables(run)) {
-      remove_variable(environment, entry.substr(0, entry.find('=')));
-      environment.push_back(entry);
-    }
-  }
   return {
       .argv = std::move(words), .environment = std::move(environment), .input = run.input, .directory = run.directory};
 }
@@ -86,8 +62,8 @@ std::string without_notice(const std::string& errors) {
 /// One run of the client, with a socket of its own.
 class Conversion {
  public:
-  Conversion(const Attempt& attempt, const std::string& socket)
-      : socket_(socket), client_(client_command(*attempt.run, socket, attempt.logins)), recording_(*attempt.recording) {
+  Conversion(const ClientRun& run, const std::string& socket, Recording& recording)
+      : socket_(socket), client_(client_command(run, socket)), recording_(recording) {
     client_.end_input();
   }
 
@@ -116,62 +92,45 @@ class Conversion {
   double end_ = now() + kSecondsToConvert;
 };
 
-void convert_all(const std::vector<Attempt>& attempts, const std::function<std::string()>& api_version) {
-  if (attempts.empty()) return;
-  const SocketFolder folder;
+std::vector<Recording> convert_all(std::span<const ClientRun> runs, const SocketFolder& folder,
+                                   const std::function<std::string()>& api_version) {
+  std::vector<Recording> recordings(runs.size());
   std::list<Conversion> running;
-  for (std::size_t next = 0; next < attempts.size() || !running.empty();) {
-    for (; next < attempts.size() && running.size() < kClientsAtOnce; ++next)
-      running.emplace_back(attempts[next], fmt::format("{}/{}", folder.path(), next));
+  for (std::size_t next = 0; next < runs.size() || !running.empty();) {
+    for (; next < runs.size() && running.size() < kClientsAtOnce; ++next)
+      running.emplace_back(runs[next], fmt::format("{}/{}", folder.path(), next), recordings[next]);
     std::vector<pollfd> watched;
     for (const Conversion& each : running) each.watch(watched);
     wait_for_news(std::move(watched));
     running.remove_if([&](Conversion& each) { return each.look_after(api_version); });
   }
-}
-
-std::string name_of_service(const RecordedRequest& request) {
-  return request.kind == "service" ? nlohmann::json::parse(request.body).value("Name", "") : "";
-}
-
-/// Completes a recording that was made without logins.
-void add_logins(const Recording& with_logins, Recording& recording) {
-  if (!recording.outcome.ok()) return;
-  if (!with_logins.outcome.ok()) {
-    const Outcome& failed = with_logins.outcome;
-    recording.login_failure = failed.timed_out ? "the credential helper did not answer" : failed.err;
-    return;
-  }
-  std::map<std::string, std::string> logins;
-  for (const RecordedRequest& request : with_logins.requests) logins[name_of_service(request)] = request.login;
-  for (RecordedRequest& request : recording.requests) request.login = logins[name_of_service(request)];
+  return recordings;
 }
 
 }  // namespace
 
-/// One run of the client is usually enough. A second one, without logins, converts the stack if the first had other
-/// variables than the stack's, or if it has failed, as some clients do with a broken credential helper.
 std::vector<Recording> record_stacks(std::span<const ClientRun> runs,
                                      const std::function<std::string()>& engine_api_version) {
-  std::vector<Recording> with_logins(runs.size()), recordings(runs.size());
-  std::vector<Attempt> first, second;
-  for (std::size_t i = 0; i < runs.size(); ++i) {
-    first.push_back({&runs[i], Logins::read, &with_logins[i]});
-    if (!withheld_variables(runs[i]).empty()) first.push_back({&runs[i], Logins::left_out, &recordings[i]});
+  if (runs.empty()) return {};
+  const std::vector<std::string> places = places_for_sockets();
+  for (const std::string& place : places) {
+    const SocketFolder folder(place);
+    std::vector<Recording> recordings = convert_all(runs, folder, engine_api_version);
+    const auto misses_socket = [&](const Recording& recording) {
+      return !recording.has_connected && recording.outcome.err.find(folder.path()) != std::string::npos;
+    };
+    if (std::ranges::none_of(recordings, misses_socket)) return recordings;
   }
-  convert_all(first, engine_api_version);
-  for (std::size_t i = 0; i < runs.size(); ++i)
-    if (withheld_variables(runs[i]).empty() && !with_logins[i].outcome.ok())
-      second.push_back({&runs[i], Logins::left_out, &recordings[i]});
-  convert_all(second, engine_api_version);
+  throw Error(ExitCode::machine,
+              fmt::format("the Docker client cannot reach a socket in {}, which it needs to convert the stack; name a "
+                          "folder in TMPDIR that it can see",
+                          fmt::join(places, " or ")));
+}
 
-  for (std::size_t i = 0; i < runs.size(); ++i) {
-    if (withheld_variables(runs[i]).empty() && with_logins[i].outcome.ok())
-      recordings[i] = std::move(with_logins[i]);
-    else
-      add_logins(with_logins[i], recordings[i]);
-  }
-  return recordings;
+ClientRun run_for_login(const std::string& image) {
+  const nlohmann::json stack{{"version", "3.8"}, {"services", {{"login", {{"image", image}}}}}};
+  return {
+      .stack = "login", .files = {"-"}, .input = stack.dump(), .environment = own_environment(), .with_logins = true};
 }
 
 }  // namespace docker_api

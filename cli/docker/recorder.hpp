@@ -20,8 +20,10 @@ struct ClientRun {
   /// The client's working directory, or empty for ours.
   std::string directory = {};
   /// The complete environment, as "KEY=value". DOCKER_TLS_VERIFY is left out, because no option overrides it.
-  /// If HOME or PATH is not ours, the client runs a second time with ours, only to read the logins.
+
   std::vector<std::string> environment = {};
+  /// The client then asks its credential helper once for each service.
+  bool with_logins = false;
 };
 
 struct RecordedRequest {
@@ -37,8 +39,7 @@ struct Recording {
   std::vector<RecordedRequest> requests;
   /// The version that the client has used, such as "1.41".
   std::string api_version;
-  /// If not empty, the client could not read the logins and said this. The stack was then converted without them.
-  std::string login_failure;
+  bool has_connected = false;
 };
 
 /// Converts several stacks at once, and returns a Recording for each. Calls `engine_api_version` only when a client
@@ -46,6 +47,10 @@ struct Recording {
 /// socket.
 std::vector<Recording> record_stacks(std::span<const ClientRun> runs,
                                      const std::function<std::string()>& engine_api_version);
+
+/// Returns a run that makes the client send its login for the registry of the image. It has the operator's own
+/// environment, because the variables of a stack could make a credential helper log in as somebody else.
+ClientRun run_for_login(const std::string& image);
 
 }  // namespace docker_api
 }  // namespace cli

@@ -8,6 +8,7 @@
 #include "cli/console/error.hpp"
 #include "cli/rehearse/load_gauge.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/live/read_swarm.hpp"
 
 namespace cli {
 inline namespace rehearse {
@@ -50,7 +51,7 @@ std::string task_lines(const RehearsalContext& context, const TaskProgress& task
   const CensusTask* shown = nullptr;
   const auto has_ended = [](const CensusTask& task) { return task.phase >= TaskPhase::complete; };
   for (const CensusTask& task : tasks.census())
-    if (task.service == service && task.phase != TaskPhase::ended &&
+    if (task.service == service && task.phase != TaskPhase::stopped &&
         (shown == nullptr || has_ended(task) || !has_ended(*shown)))
       shown = &task;
   const std::string& name = context.plan.application->services[service].name;
@@ -146,9 +147,11 @@ std::optional<planner::drills::TaskCensus> take_census(RehearsalContext& context
     const auto list = [&](const char* path) { return ask_api(engine, {.path = path, .limit = 10}); };
     const HttpReply tasks = list("/tasks");
     if (!tasks.ok()) continue;
-    if (auto census =
-            planner::drills::read_census(context.plan, tasks.body, list("/services").body, list("/nodes").body))
-      return census;
+    const HttpReply services = list("/services"), nodes = list("/nodes");
+    if (!services.ok() || !nodes.ok()) continue;
+    if (const auto swarm =
+            planner::live::read_swarm({.nodes = nodes.body, .services = services.body, .tasks = tasks.body}))
+      return planner::drills::census_of(context.plan, *swarm);
   }
   return std::nullopt;
 }

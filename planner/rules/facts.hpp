@@ -30,7 +30,7 @@
 #include "planner/base/model/cluster.hpp"
 #include "planner/base/model/input_files.hpp"
 #include "planner/base/text/finding.hpp"
-#include "planner/input/live/dump.hpp"
+#include "planner/input/live/swarm.hpp"
 #include "planner/input/stackfile/stack.hpp"
 
 namespace planner::rules {
@@ -61,7 +61,7 @@ struct Facts {
   std::vector<text::Finding> compose_errors;   // why Cluster::services_unread
   std::vector<residency::Crossing> crossings;  // data that may be where the spec does not allow it
   std::optional<capacity::Capacity> capacity;  // nullopt if no service of the user runs in a Swarm
-  std::optional<live::Dump> dump;              // the running Swarm that `cluster` is made of; nullopt for a spec
+  std::optional<live::Swarm> dump;             // the running Swarm that `cluster` is made of; nullopt for a spec
   outage::SwarmNow swarm_now = {};             // what is down in it
   distribution::AllAdvice advice = {};         // where the managers and the members of data quorums should be
   application::Application application;        // what stops each part; of a running Swarm from now on

@@ -93,7 +93,7 @@ using CheckOf = std::vector<text::Finding> (*)(const Input&);
 /// run_rules fills in `rule` and `file`; for a service `place`, if empty; for an allow comment `where`.
 using Check = std::variant<std::monostate, CheckOf<Facts>, CheckOf<stackfile::StackFile>, CheckOf<ServiceInFile>,
                            CheckOf<FileAndLayout>, CheckOf<JudgedStack>, CheckOf<AllowanceInFile>,
-                           CheckOf<UnusedAllowance>, CheckOf<live::Dump>, CheckOf<AbsentNodes>>;
+                           CheckOf<UnusedAllowance>, CheckOf<live::Swarm>, CheckOf<AbsentNodes>>;
 
 // lint_fix/mend.hpp defines what `lint --fix` gives a rule, and what it gets back.
 struct ToMend;

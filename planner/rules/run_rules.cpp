@@ -42,7 +42,7 @@ struct RuleRun {
   void operator()(CheckOf<Facts> check) const {
     if (inputs.facts != nullptr) add(check(*inputs.facts), inputs.facts->file);
   }
-  void operator()(CheckOf<live::Dump> check) const {
+  void operator()(CheckOf<live::Swarm> check) const {
     if (inputs.facts != nullptr && inputs.facts->dump) add(check(*inputs.facts->dump), inputs.facts->file);
     if (inputs.dump != nullptr) add(check(*inputs.dump), inputs.dump->file);
   }

@@ -17,7 +17,7 @@ namespace planner::rules {
 /// dumps, for example, needs a dump. Pass a dump either in `facts` or in `dump`; one that is in both is checked twice.
 struct Inputs {
   const Facts* facts = nullptr;      // `facts` points to an analysed spec or dump, with its stack and allow comments.
-  const live::Dump* dump = nullptr;  // `dump` points to a dump that has not been analysed yet.
+  const live::Swarm* dump = nullptr;             // `dump` points to a dump that has not been analysed yet.
   const AbsentNodes* absent = nullptr;           // `absent` lists the nodes of a spec that the running Swarm lacks.
   std::span<const FileAndLayout> files = {};     // Each stack file comes with its services and allow comments.
   std::span<const UnusedAllowance> unused = {};  // These allow comments silenced nothing in an earlier run.

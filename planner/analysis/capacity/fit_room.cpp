@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "planner/base/docker/node_filters.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::capacity {
@@ -95,12 +96,11 @@ std::int64_t saturated_sum(std::int64_t a, std::int64_t b) {
 }
 
 std::int64_t room_for(const TaskKind& task, const NodeRoom& node) {
-  std::int64_t room = task.global ? 1 : task.count;
-  if (task.most_per_node) room = std::min(room, *task.most_per_node);
-  if (!task.ports.empty()) room = std::min<std::int64_t>(room, share_a_port(task.ports, node.ports) ? 0 : 1);
-  for (std::size_t i = 0; i < task.needs.size(); ++i)
-    if (task.needs[i] > 0 && node.free[i] != kUnbounded) room = std::min(room, node.free[i] / task.needs[i]);
-  return room;
+  // The first two resources need not be CPUs and memory, so all are passed as generic ones.
+  const docker::Room room = docker::room_on<int>(
+      {.generic = node.free, .taken_ports = node.ports},
+      {.generic = task.needs, .ports = task.ports, .max_per_node = task.most_per_node.value_or(0)});
+  return std::min(room.tasks, task.global ? 1 : task.count);
 }
 
 void take(NodeRoom& node, const TaskKind& task, std::int64_t tasks) {

@@ -42,7 +42,7 @@ bool changes_role(const Difference& difference) {
 }
 
 /// A worker that was promoted in the place of a lost manager keeps its vote until the planned managers have theirs.
-void keep_stand_ins(std::vector<Difference>& differences, const model::Topology& planned, const live::Dump& dump,
+void keep_stand_ins(std::vector<Difference>& differences, const model::Topology& planned, const live::Swarm& dump,
                     const MatchedNodes& matched) {
   std::vector<std::string> lost;
   for (const RunningNode& node : matched.running)
@@ -57,7 +57,7 @@ void keep_stand_ins(std::vector<Difference>& differences, const model::Topology&
 }
 
 /// No manager comes or goes while the list of managers is misleading.
-void hold_back_roles(std::vector<Difference>& differences, const live::Dump& dump) {
+void hold_back_roles(std::vector<Difference>& differences, const live::Swarm& dump) {
   const std::string why = live::why_repair_first(dump);
   if (why.empty()) return;
   for (Difference& difference : differences)
@@ -66,7 +66,7 @@ void hold_back_roles(std::vector<Difference>& differences, const live::Dump& dum
 }
 
 /// A dump without the settings of the Swarm says nothing about the lock or the heartbeat.
-std::vector<Difference> swarm_differences(const model::Cluster& planned, const live::Dump& dump) {
+std::vector<Difference> swarm_differences(const model::Cluster& planned, const live::Swarm& dump) {
   std::vector<Difference> differences;
   const auto add = [&](const char* what, const std::string& wanted, const std::string& live, const std::string& fix) {
     differences.push_back({Kind::swarm, "", "", what, wanted, live, by_hand(fix)});
@@ -101,17 +101,17 @@ Mend Commands::deploy(const std::string& service) const {
   return {Mend::Act::deploy, command_line(*this, "deploy", service)};
 }
 
-Drift find_drift(const model::Cluster& planned, const stackfile::Stack& stack, const live::Dump& dump,
-                 const Commands& commands) {
+Drift find_drift(const model::Cluster& planned, const live::Swarm& dump, const Commands& commands,
+                 const ServiceComparer& compare_services) {
   const MatchedNodes matched = match_nodes(planned.topology, dump);
   Drift drift;
   drift.no_quorum = lost_quorum(dump);
-  for (const live::DumpedNode& node : dump.nodes)
+  for (const live::Node& node : dump.nodes)
     if (live::is_down(node) || node.state == "down")
       (node.manager ? drift.down_managers : drift.down_workers).push_back(live::name_of(node));
   drift.differences = node_differences(planned.topology, dump, matched, commands);
   hold_back_roles(drift.differences, dump);
-  if (std::ranges::count(dump.nodes, live::NodeSource::node_ls, &live::DumpedNode::source) > 0)
+  if (std::ranges::count(dump.nodes, live::NodeSource::node_ls, &live::Node::source) > 0)
     drift.not_compared.emplace_back("labels and addresses, which docker node ls does not show");
   keep_stand_ins(drift.differences, planned.topology, dump, matched);
   std::ranges::move(swarm_differences(planned, dump), std::back_inserter(drift.differences));
@@ -121,20 +121,18 @@ Drift find_drift(const model::Cluster& planned, const stackfile::Stack& stack, c
     drift.not_compared.emplace_back("services: the spec has none");
   } else if (!dump.not_shown.empty()) {
     drift.not_compared.emplace_back("services: Docker's tables show too little of them, and swarmplan snapshot all");
-  } else if (dump.services.empty() && dump.tasks.empty() && dump.networks.empty()) {
+  } else if (dump.services.empty() && dump.other_tasks.empty() && dump.networks.empty() && dump.api_version.empty()) {
     drift.not_compared.emplace_back("services: the snapshot has nodes only");
   } else {
-    ServiceDifferences services = service_differences(planned, stack, dump, matched, drift.differences, commands);
-    std::ranges::move(services.differences, std::back_inserter(drift.differences));
-    std::ranges::move(services.not_compared, std::back_inserter(drift.not_compared));
+    compare_services(planned, dump, commands, drift);
   }
   std::ranges::stable_sort(drift.differences, goes_first);
   return drift;
 }
 
-std::string lost_quorum(const live::Dump& dump) {
+std::string lost_quorum(const live::Swarm& dump) {
   int managers = 0, up = 0;
-  for (const live::DumpedNode& node : dump.nodes) {
+  for (const live::Node& node : dump.nodes) {
     managers += node.manager ? 1 : 0;
     up += node.manager && !live::is_down(node) ? 1 : 0;
   }

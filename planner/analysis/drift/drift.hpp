@@ -1,14 +1,15 @@
 #pragma once
 // How a running Swarm differs from its spec, and which command removes each difference. It only compares: whether a
 // change is safe is for that command to decide.
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
-#include "planner/input/live/dump.hpp"
-#include "planner/input/stackfile/stack.hpp"
+#include "planner/base/model/cluster.hpp"
+#include "planner/input/live/swarm.hpp"
 
 namespace planner::drift {
 
@@ -44,6 +45,9 @@ struct Difference {
   std::string what{};     // the key of a label, or the part of a service: "replicas"; may be empty
   std::optional<std::string> planned{}, live{};  // nullopt: there is none
   Mend mend{};
+  std::string setting{};  // of a service, as `deploy` names it
+  /// If false, `planned` and `live` only say that there is a value, because a variable may have given it.
+  bool shows_values = true;
 };
 
 struct Drift {
@@ -51,13 +55,17 @@ struct Drift {
   std::vector<std::string> not_compared;  // whole sentences
   std::string no_quorum;                  // why nothing can be changed now; empty if it can
   std::vector<std::string> down_managers = {}, down_workers = {};  // no differences, but the Swarm is not as planned
+  bool lacks_services = false;  // The spec has services that could not be compared at all.
 };
 
-/// `stack` must be the planned cluster's own.
-Drift find_drift(const model::Cluster& planned, const stackfile::Stack& stack, const live::Dump& dump,
-                 const Commands& commands);
+/// Adds the differences of the services, and what was not compared. Only a command can do that, because it takes
+/// Docker's client.
+using ServiceComparer = std::function<void(const model::Cluster&, const live::Swarm&, const Commands&, Drift&)>;
+
+Drift find_drift(const model::Cluster& planned, const live::Swarm& dump, const Commands& commands,
+                 const ServiceComparer& compare_services);
 
 /// Returns why no manager takes changes; empty if one does, or if the dump does not say it.
-std::string lost_quorum(const live::Dump& dump);
+std::string lost_quorum(const live::Swarm& dump);
 
 }  // namespace planner::drift

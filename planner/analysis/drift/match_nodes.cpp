@@ -13,7 +13,7 @@ namespace {
 constexpr std::string_view engine_labels = "engine.labels.";
 
 /// `match` is a network of node addresses, or engine.labels.KEY=VALUE.
-bool is_in_pool(const model::Pool& pool, const live::DumpedNode& node) {
+bool is_in_pool(const model::Pool& pool, const live::Node& node) {
   const std::string_view match = pool.match;
   if (match.starts_with(engine_labels)) {
     const std::string_view label = match.substr(engine_labels.size());
@@ -29,14 +29,14 @@ bool is_in_pool(const model::Pool& pool, const live::DumpedNode& node) {
 
 }  // namespace
 
-std::vector<model::PoolIndex> scaling_pools_of(const model::Topology& planned, const live::DumpedNode& node) {
+std::vector<model::PoolIndex> scaling_pools_of(const model::Topology& planned, const live::Node& node) {
   std::vector<model::PoolIndex> pools;
   for (const model::PoolIndex pool : planned.pools.indices())
     if (!node.manager && planned.pools[pool].scaling && is_in_pool(planned.pools[pool], node)) pools.push_back(pool);
   return pools;
 }
 
-MatchedNodes match_nodes(const model::Topology& planned, const live::Dump& dump) {
+MatchedNodes match_nodes(const model::Topology& planned, const live::Swarm& dump) {
   MatchedNodes matched;
   matched.scaled.assign(planned.pools.size(), 0);
   const std::vector<std::string> names = live::node_names(dump);

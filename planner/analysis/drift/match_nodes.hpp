@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "planner/base/model/topology.hpp"
-#include "planner/input/live/dump.hpp"
+#include "planner/input/live/swarm.hpp"
 
 namespace planner::drift {
 
@@ -25,9 +25,9 @@ struct MatchedNodes {
 };
 
 /// Returns the pools that scale and whose `match` the node meets. A manager is in none.
-std::vector<model::PoolIndex> scaling_pools_of(const model::Topology& planned, const live::DumpedNode& node);
+std::vector<model::PoolIndex> scaling_pools_of(const model::Topology& planned, const live::Node& node);
 
 /// By host name; of several with one name, the one that is up. Other nodes by the `match` of pools that scale.
-MatchedNodes match_nodes(const model::Topology& planned, const live::Dump& dump);
+MatchedNodes match_nodes(const model::Topology& planned, const live::Swarm& dump);
 
 }  // namespace planner::drift

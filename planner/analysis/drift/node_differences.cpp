@@ -17,7 +17,7 @@ namespace {
 
 std::string_view role_in_swarm(model::Role role) { return role == model::Role::manager ? "manager" : "worker"; }
 
-bool is_manager(const live::DumpedNode& node) { return node.manager || node.role == "manager"; }
+bool is_manager(const live::Node& node) { return node.manager || node.role == "manager"; }
 
 bool is_same_address(const std::string& a, const std::string& b) {
   const auto first = docker::parse_subnet(a), second = docker::parse_subnet(b);
@@ -25,7 +25,7 @@ bool is_same_address(const std::string& a, const std::string& b) {
 }
 
 /// A constraint can ask for it; other labels cannot be in a spec.
-bool can_be_planned(const live::DumpedLabel& label) {
+bool can_be_planned(const live::Label& label) {
   return docker::is_label_key("node.labels." + label.key) && docker::is_label_value(label.value);
 }
 
@@ -40,7 +40,7 @@ namespace {
 
 class NodeComparison {
  public:
-  NodeComparison(const model::Topology& planned, const live::Dump& dump, const Commands& commands)
+  NodeComparison(const model::Topology& planned, const live::Swarm& dump, const Commands& commands)
       : planned_(planned),
         dump_(dump),
         commands_(commands),
@@ -53,7 +53,7 @@ class NodeComparison {
   }
 
   void compare(const RunningNode& running) {
-    const live::DumpedNode& node = dump_.nodes[running.number];
+    const live::Node& node = dump_.nodes[running.number];
     if (!running.pool) return add_unknown(running, node);
     const model::Pool& pool = planned_.pools[*running.pool];
     if (node.source == live::NodeSource::inspect) compare_labels(running, node);
@@ -111,14 +111,14 @@ class NodeComparison {
                     text::shell_word(running.name)));
   }
 
-  Mend change_role(const RunningNode& running, const live::DumpedNode& node) const {
+  Mend change_role(const RunningNode& running, const live::Node& node) const {
     if (live::is_replaced(node)) return remove_replaced(running);
     if (!is_manager(node) && live::is_down(node)) return by_hand("start it, then run " + commands_.migrate().words);
     return commands_.migrate();
   }
 
   /// A node that is gone is removed. One that is up may be wanted.
-  void add_unknown(const RunningNode& running, const live::DumpedNode& node) {
+  void add_unknown(const RunningNode& running, const live::Node& node) {
     const std::string_view role = is_manager(node) ? "manager" : "worker";
     if (!is_manager(node) && some_pool_is_open(planned_)) return;
     if (live::is_replaced(node))
@@ -132,29 +132,29 @@ class NodeComparison {
   }
 
   /// A key that the spec gives to no node is none of its business.
-  void compare_labels(const RunningNode& running, const live::DumpedNode& node) {
+  void compare_labels(const RunningNode& running, const live::Node& node) {
     const model::Labels& wanted = labels_[*running.pool];
     for (const auto& [key, value] : wanted) {
-      const auto has = std::ranges::find(node.labels, key, &live::DumpedLabel::key);
+      const auto has = std::ranges::find(node.labels, key, &live::Label::key);
       if (has != node.labels.end() && has->value == value) continue;
       add(Kind::label, running, key, value,
           has == node.labels.end() ? std::nullopt : std::optional<std::string_view>(has->value), commands_.labels());
     }
-    for (const live::DumpedLabel& label : node.labels)
+    for (const live::Label& label : node.labels)
       if (keys_.contains(label.key) && can_be_planned(label) &&
           std::ranges::none_of(wanted, [&](const auto& each) { return each.first == label.key; }))
         add(Kind::label, running, label.key, std::nullopt, label.value, commands_.labels());
   }
 
   /// A spec states the lowest version.
-  void compare_engine(const RunningNode& running, const live::DumpedNode& node, const std::string& wanted) {
+  void compare_engine(const RunningNode& running, const live::Node& node, const std::string& wanted) {
     const auto planned = docker::parse_releases(wanted), live = docker::parse_releases(node.engine);
     if (!planned || !live || live->from >= planned->from) return;
     add(Kind::engine, running, "", wanted, node.engine, by_hand(fmt::format("upgrade Docker Engine to {}", wanted)));
   }
 
   const model::Topology& planned_;
-  const live::Dump& dump_;
+  const live::Swarm& dump_;
   const Commands& commands_;
   std::vector<std::string> levels_;
   IndexedVector<model::PoolIndex, model::Labels> labels_;
@@ -163,7 +163,7 @@ class NodeComparison {
 
 }  // namespace
 
-std::vector<Difference> node_differences(const model::Topology& planned, const live::Dump& dump,
+std::vector<Difference> node_differences(const model::Topology& planned, const live::Swarm& dump,
                                          const MatchedNodes& matched, const Commands& commands) {
   NodeComparison comparison(planned, dump, commands);
   for (const RunningNode& running : matched.running) comparison.compare(running);

@@ -49,7 +49,7 @@ std::map<std::string, Host> hosts_at_start(const Side& from, const Side& to) {
     const auto found = hosts.find(running.name);
     if (found == hosts.end()) continue;
     Host& host = found->second;
-    const live::DumpedNode& node = from.dump->nodes[running.number];
+    const live::Node& node = from.dump->nodes[running.number];
     host.to = running.node;
     host.scaled = !running.node && !node.manager && (running.pool || open);
   }

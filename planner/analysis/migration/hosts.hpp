@@ -11,7 +11,7 @@
 
 #include "planner/analysis/roles/exposure.hpp"
 #include "planner/base/model/cluster.hpp"
-#include "planner/input/live/dump.hpp"
+#include "planner/input/live/swarm.hpp"
 #include "planner/input/stackfile/stack.hpp"
 
 namespace planner::migration {
@@ -24,7 +24,7 @@ struct Side {
   const model::Cluster& cluster;
   const stackfile::Stack& stack;
   /// The pointer is set if the layout was read from the output of a running Swarm, and null for a TOML spec.
-  const live::Dump* dump = nullptr;
+  const live::Swarm* dump = nullptr;
 };
 
 /// Describes a machine that is in either layout, or in both.

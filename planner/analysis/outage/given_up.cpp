@@ -12,59 +12,56 @@
 #include <string_view>
 
 #include "planner/analysis/failure/forecast.hpp"
-#include "planner/analysis/outage/may_run.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/live/node_room.hpp"
 #include "planner/input/live/task_slots.hpp"
 
 namespace planner::outage {
 namespace {
 
-int attempt_limit_of(const live::DumpedService& service) {
+int attempt_limit_of(const live::RunningService& service) {
   return service.restart ? model::bounded(service.restart->max_attempts.value_or(0)) : 0;
 }
 
-bool has_failed(const live::DumpedTask* task) { return task->state == "failed" || task->state == "rejected"; }
-
 /// Returns nullopt if the restart policy would replace the task `last`, which is null if the dump lacks it.
-std::optional<GiveUpReason> give_up_reason_of(const live::DumpedService& service, const live::DumpedTask* last) {
+std::optional<GiveUpReason> give_up_reason_of(const live::RunningService& service, const live::Task* last) {
   if (service.listed) return GiveUpReason::not_known;
   if (service.restart_condition() == "none") return GiveUpReason::no_restart;
   const bool limited = attempt_limit_of(service) > 0;
   if (service.restart_condition() == "on-failure") {
     if (last == nullptr) return limited ? GiveUpReason::not_known : GiveUpReason::no_failure;
-    if (last->state == "complete") return GiveUpReason::no_failure;
+    if (last->is_complete()) return GiveUpReason::no_failure;
   }
   return limited ? std::optional(GiveUpReason::no_attempts) : std::nullopt;
 }
 
 /// Returns the ids of the nodes on which a global service should have a task.
-std::set<std::string_view> nodes_that_should_run(const live::Dump& dump, const live::DumpedService& service) {
+std::set<std::string_view> nodes_that_should_run(const live::Swarm& dump, const live::RunningService& service) {
   std::set<std::string_view> nodes;
-  for (const live::DumpedNode& node : dump.nodes)
-    if (may_run(service, node)) nodes.insert(node.id);
+  for (const live::Node& node : dump.nodes)
+    if (live::may_run(service, node)) nodes.insert(node.id);
   return nodes;
 }
 
 void add_ended_slot(const live::Slot& slot, GivenUp& given_up) {
-  const live::DumpedTask& last = *slot.front();
+  const live::Task& last = *slot.front();
   const std::optional<GiveUpReason> reason = give_up_reason_of(*given_up.service, &last);
   if (!reason || last.desired != "shutdown") return;
   // Swarm also shuts a task down because of a new constraint, or of fewer replicas.
-  if (given_up.service->placement_unknown && given_up.filled > 0 && !has_failed(&last) && last.state != "complete")
-    return;
+  if (given_up.service->placement_unknown && given_up.filled > 0 && !last.has_failed() && !last.is_complete()) return;
   ++given_up.empty;
   given_up.reason = *reason;
-  given_up.ended_well = given_up.ended_well && last.state == "complete";
+  given_up.ended_well = given_up.ended_well && last.is_complete();
 }
 
-GivenUp empty_slots_of(const live::Dump& dump, const live::DumpedService& service,
+GivenUp empty_slots_of(const live::Swarm& dump, const live::RunningService& service,
                        const std::vector<live::Slot>& slots) {
   GivenUp given_up{&service};
   std::set<std::string_view> open_nodes;
   if (service.is_global()) open_nodes = nodes_that_should_run(dump, service);
   for (const live::Slot& slot : slots) {
-    if (!live::is_meant_to_run(*slot.front())) continue;
+    if (!slot.front()->is_meant_to_run()) continue;
     ++given_up.filled;
     open_nodes.erase(slot.front()->node);
   }
@@ -84,7 +81,7 @@ GivenUp empty_slots_of(const live::Dump& dump, const live::DumpedService& servic
   return given_up;
 }
 
-std::size_t number_in_dump(const live::Dump& dump, const GivenUp& given_up) {
+std::size_t number_in_dump(const live::Swarm& dump, const GivenUp& given_up) {
   return static_cast<std::size_t>(given_up.service - dump.services.data());
 }
 
@@ -116,27 +113,25 @@ std::string next_time_words(const GivenUp& given_up) {
 
 }  // namespace
 
-std::vector<GivenUp> given_up_in(const live::Dump& dump) {
-  const std::map<std::string_view, std::vector<live::Slot>> slots = live::slots_by_service(dump);
+std::vector<GivenUp> given_up_in(const live::Swarm& dump) {
   std::vector<GivenUp> all;
-  for (const live::DumpedService& service : dump.services) {
-    const auto own = slots.find(service.id);
-    if (own == slots.end()) continue;
-    if (GivenUp given_up = empty_slots_of(dump, service, own->second); given_up.empty > 0)
+  for (const live::RunningService& service : dump.services) {
+    if (!live::may_be_given_up(service)) continue;
+    if (GivenUp given_up = empty_slots_of(dump, service, live::slots_of(service)); given_up.empty > 0)
       all.push_back(std::move(given_up));
   }
   return all;
 }
 
-bool has_run_once(const live::Dump& dump, const model::Cluster& cluster, const GivenUp& given_up) {
+bool has_run_once(const live::Swarm& dump, const model::Cluster& cluster, const GivenUp& given_up) {
   const model::Optional optional = cluster.roles.at(number_in_dump(dump, given_up)).optional;
   const bool may_run_once = optional == model::Optional::job || optional == model::Optional::declared;
   return may_run_once && given_up.ended_well && given_up.reason != GiveUpReason::no_attempts;
 }
 
-RestartAdvice restart_advice_for(const live::Dump& dump, const model::Cluster& cluster, const stackfile::Stack& stack,
+RestartAdvice restart_advice_for(const live::Swarm& dump, const model::Cluster& cluster, const stackfile::Stack& stack,
                                  const GivenUp& given_up) {
-  const live::DumpedService& service = *given_up.service;
+  const live::RunningService& service = *given_up.service;
   const std::size_t number = number_in_dump(dump, given_up);
   failure::ForceUpdate update;
   if (!service.listed && number < stack.services.size()) update = failure::force_update_of(stack, number);

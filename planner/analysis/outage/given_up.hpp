@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "planner/analysis/outage/swarm_now.hpp"
-#include "planner/input/live/dump.hpp"
+#include "planner/input/live/swarm.hpp"
 
 namespace planner::outage {
 
@@ -22,7 +22,7 @@ enum class GiveUpReason {
 /// GivenUp describes a service with replica slots that Swarm leaves empty. For a global service, each node counts as a
 /// slot.
 struct GivenUp {
-  const live::DumpedService* service = nullptr;
+  const live::RunningService* service = nullptr;
   int empty = 0;   // This many slots have no task that is meant to run.
   int filled = 0;  // This many slots have such a task.
   GiveUpReason reason = GiveUpReason::not_known;
@@ -30,15 +30,15 @@ struct GivenUp {
 };
 
 /// Returns the services with empty slots, in the order of the dump. The result points into `dump`.
-std::vector<GivenUp> given_up_in(const live::Dump& dump);
+std::vector<GivenUp> given_up_in(const live::Swarm& dump);
 
 /// Returns true if the service has finished its work and needs no restart: it is a one-off job or is declared optional,
 /// `ended_well` is true, and its restart attempts are not used up. `cluster` must have been built from `dump`.
-bool has_run_once(const live::Dump& dump, const model::Cluster& cluster, const GivenUp& given_up);
+bool has_run_once(const live::Swarm& dump, const model::Cluster& cluster, const GivenUp& given_up);
 
 /// Returns the reason why Swarm gave up, the command that starts the service again, and warnings about that command.
 /// `cluster` must have been built from `dump`, and `stack` from `cluster`.
-RestartAdvice restart_advice_for(const live::Dump& dump, const model::Cluster& cluster, const stackfile::Stack& stack,
+RestartAdvice restart_advice_for(const live::Swarm& dump, const model::Cluster& cluster, const stackfile::Stack& stack,
                                  const GivenUp& given_up);
 
 }  // namespace planner::outage

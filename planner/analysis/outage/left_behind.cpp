@@ -9,10 +9,10 @@ namespace planner::outage {
 namespace {
 
 /// Returns nullopt unless the task has run on a node that is down and that the constraints allow.
-std::optional<Departure> departure_from_lost(const NodesNow& nodes, const live::Slot& slot,
-                                             const live::DumpedTask& task, const live::DumpedService* dumped) {
+std::optional<Departure> departure_from_lost(const NodesNow& nodes, const live::Slot& slot, const live::Task& task,
+                                             const live::RunningService* dumped) {
   const NodesNow::Node* node = nodes.node_of(task);
-  if (node == nullptr || !is_lost(*node->dumped) || !has_run(task) || nodes.runs(task)) return std::nullopt;
+  if (node == nullptr || !is_lost(*node->dumped) || !task.has_run() || nodes.runs(task)) return std::nullopt;
   if (dumped != nullptr && !would_run(*dumped, *node->dumped)) return std::nullopt;
   const Departure departure = departure_of(slot, task, *node->dumped, nodes.age_of_loss(task));
   // A machine that has joined again keeps its host name and its volumes.
@@ -24,12 +24,12 @@ std::optional<Departure> departure_from_lost(const NodesNow& nodes, const live::
 
 }  // namespace
 
-void add_last_nodes(const NodesNow& nodes, const live::DumpedService* dumped, const std::vector<live::Slot>& slots,
+void add_last_nodes(const NodesNow& nodes, const live::RunningService* dumped, const std::vector<live::Slot>& slots,
                     ServiceNow& service, std::set<std::string>& silent_nodes) {
   std::set<std::string> names;
   LeftBehind left{.seen = true, .may_be_old = true};
   for (const live::Slot& slot : slots)
-    for (const live::DumpedTask* task : slot) {
+    for (const live::Task* task : slot) {
       const bool silent = service.running < service.wanted && nodes.is_silent(*task) && !nodes.is_being_updated(slot);
       const std::optional<Departure> departure =
           silent ? Departure::with_loss : departure_from_lost(nodes, slot, *task, dumped);
@@ -47,10 +47,10 @@ void add_last_nodes(const NodesNow& nodes, const live::DumpedService* dumped, co
   if (!names.empty()) service.left = std::move(left);
 }
 
-void add_possible_nodes(const NodesNow& nodes, const live::DumpedService* dumped, const std::vector<live::Slot>& slots,
+void add_possible_nodes(const NodesNow& nodes, const live::RunningService* dumped, const std::vector<live::Slot>& slots,
                         ServiceNow& service) {
   const auto shows_node = [](const live::Slot& slot) {
-    return std::ranges::any_of(slot, [](const live::DumpedTask* task) { return has_run(*task); });
+    return std::ranges::any_of(slot, [](const live::Task* task) { return task->has_run(); });
   };
   const auto shown = std::ranges::count_if(slots, shows_node);
   const bool unknown = dumped == nullptr || shown == 0 || shown < service.wanted;

@@ -15,35 +15,35 @@
 namespace planner::outage {
 
 /// Returns true if the node is down, and its machine has not joined again as a new node.
-bool is_lost(const live::DumpedNode& node);
+bool is_lost(const live::Node& node);
 
 /// Returns true if `node` would take a task of the service once the node is up and active.
-bool would_run(const live::DumpedService& service, live::DumpedNode node);
+bool would_run(const live::RunningService& service, live::Node node);
 
 /// Indexes the nodes of a dump, which must outlive this object.
 class NodesNow {
  public:
   struct Node {
-    const live::DumpedNode* dumped;
+    const live::Node* dumped;
     std::string name;
   };
 
-  explicit NodesNow(const live::Dump& dump);
+  explicit NodesNow(const live::Swarm& dump);
 
   const std::vector<const Node*>& lost() const { return lost_; }
   /// Returns null if the dump lacks the node of the task.
-  const Node* node_of(const live::DumpedTask& task) const;
-  bool runs(const live::DumpedTask& task) const;
+  const Node* node_of(const live::Task& task) const;
+  bool runs(const live::Task& task) const;
   bool is_being_updated(const live::Slot& slot) const;
   /// Returns true if the dump has no states of nodes, and the task suggests that its node is down.
-  bool is_silent(const live::DumpedTask& task) const;
+  bool is_silent(const live::Task& task) const;
   /// Returns the seconds since the node of the task was lost, or 0 if the dump does not show them.
-  std::int64_t age_of_loss(const live::DumpedTask& task) const;
+  std::int64_t age_of_loss(const live::Task& task) const;
 
  private:
-  void add_ages_of_losses(const std::vector<const live::DumpedTask*>& tasks);
+  void add_ages_of_losses(const std::vector<const live::Task*>& tasks);
 
-  const live::Dump& dump_;
+  const live::Swarm& dump_;
   std::map<std::string_view, Node> nodes_;  // The keys here and below are node ids.
   std::vector<const Node*> lost_;
   std::set<std::string_view> busy_;  // These nodes have a running task.

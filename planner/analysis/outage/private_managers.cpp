@@ -26,9 +26,9 @@ std::string address_in(const std::string& endpoint) {
 
 }  // namespace
 
-std::optional<PrivateManager> private_manager(const live::Dump& dump) {
+std::optional<PrivateManager> private_manager(const live::Swarm& dump) {
   PrivateManager found;
-  for (const live::DumpedNode& node : dump.nodes) {
+  for (const live::Node& node : dump.nodes) {
     if (live::is_down(node)) continue;
     if (!node.manager) {
       if (is_private_address(node.address) == false) found.outside.push_back(live::name_of(node));
@@ -44,11 +44,11 @@ std::optional<PrivateManager> private_manager(const live::Dump& dump) {
   return found.node == nullptr || found.outside.empty() ? std::nullopt : std::optional(std::move(found));
 }
 
-bool has_public_address(const live::DumpedNode& node) {
+bool has_public_address(const live::Node& node) {
   return is_private_address(node.manager ? address_in(node.manager->endpoint) : node.address) == false;
 }
 
-NodesByAddress nodes_by_address(const model::Topology& topology, const live::Dump* dump) {
+NodesByAddress nodes_by_address(const model::Topology& topology, const live::Swarm* dump) {
   std::map<std::string, std::string> advertised;  // A manager may record a loopback address as that of its node.
   const std::vector<std::string> names = dump == nullptr ? std::vector<std::string>() : live::node_names(*dump);
   for (std::size_t i = 0; i < names.size(); ++i)

@@ -8,7 +8,7 @@ namespace planner::outage {
 namespace {
 
 void add_earlier_node(const NodesNow& nodes, const live::Slot& slot, ServiceNow& service) {
-  const live::DumpedTask* last = task_before_rejections(slot);
+  const live::Task* last = task_before_rejections(slot);
   if (last == nullptr) return;
   const NodesNow::Node* node = nodes.node_of(*last);
   if (node == nullptr)
@@ -23,18 +23,18 @@ void add_tasks(const NodesNow& nodes, const std::vector<live::Slot>& slots, Serv
   int starting = 0, rejected = 0, tried = 0;
   bool waits = false;
   for (const live::Slot& slot : slots) {
-    const bool has_running = std::ranges::any_of(slot, [&](const live::DumpedTask* task) { return nodes.runs(*task); });
-    for (const live::DumpedTask* task : slot)  // In an update, a task may wait beside one that runs.
-      if (task->desired == "running" && (task->state == "pending" || task->state == "new")) {
+    const bool has_running = std::ranges::any_of(slot, [&](const live::Task* task) { return nodes.runs(*task); });
+    for (const live::Task* task : slot)  // In an update, a task may wait beside one that runs.
+      if (task->should_run() && task->phase() <= live::TaskPhase::pending) {
         add_error({task}, service);
         waits = true;
-        if (has_running && task->why.starts_with("no suitable node")) service.update_waits = true;
+        if (has_running && task->has_no_suitable_node()) service.update_waits = true;
       }
     if (has_running || nodes.is_being_updated(slot)) {
       ++service.running;
       continue;
     }
-    if (!live::is_meant_to_run(*slot.front()) && !has_error(slot.front())) continue;
+    if (!slot.front()->is_meant_to_run() && !slot.front()->has_failed()) continue;
     add_error(slot, service);
     add_earlier_node(nodes, slot, service);
     ++tried;
@@ -47,20 +47,20 @@ void add_tasks(const NodesNow& nodes, const std::vector<live::Slot>& slots, Serv
 }
 
 void add_error(const live::Slot& slot, ServiceNow& service) {
-  const live::DumpedTask& task = *slot.front();
-  service.unallocated = service.unallocated || (task.desired == "running" && task.state == "new");
-  if (task.state == "pending" && !task.why.empty()) {
-    service.error = task.why;
+  const live::Task& task = *slot.front();
+  service.unallocated = service.unallocated || (task.should_run() && task.state == "new");
+  if (task.is_pending() && !task.error.empty()) {
+    service.error = task.error;
     return;
   }
   const auto recent = std::span(slot).first(std::min<std::size_t>(slot.size(), 2));
-  const auto failed = std::ranges::find_if(recent, has_error);
-  if (failed != recent.end() && service.error.empty()) service.error = (*failed)->why;
+  const auto failed = std::ranges::find_if(recent, &live::Task::has_failed);
+  if (failed != recent.end() && service.error.empty()) service.error = (*failed)->error;
 }
 
 void add_earlier_image(const std::vector<live::Slot>& slots, ServiceNow& service) {
   for (const live::Slot& slot : slots)
-    if (const live::DumpedTask* earlier = task_before_new_image(slot)) {
+    if (const live::Task* earlier = task_before_new_image(slot)) {
       service.image = slot.front()->image;
       service.earlier_image = earlier->image;
     }

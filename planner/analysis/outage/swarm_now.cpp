@@ -6,20 +6,20 @@
 
 #include "planner/analysis/outage/given_up.hpp"
 #include "planner/analysis/outage/left_behind.hpp"
-#include "planner/analysis/outage/may_run.hpp"
 #include "planner/analysis/outage/running_tasks.hpp"
 #include "planner/analysis/outage/task_errors.hpp"
 #include "planner/base/catalogue/plain_image.hpp"
 #include "planner/base/catalogue/service_product.hpp"
 #include "planner/base/docker/constraint.hpp"
 #include "planner/input/live/live_cluster.hpp"
+#include "planner/input/live/node_room.hpp"
 #include "planner/input/live/task_slots.hpp"
 #include "planner/input/systems/side_services.hpp"
 
 namespace planner::outage {
 namespace {
 
-using Tasks = std::vector<const live::DumpedTask*>;
+using Tasks = std::vector<const live::Task*>;
 
 std::string first_label_of(const model::Service& service) {
   constexpr std::string_view kPrefix = "node.labels.";
@@ -62,47 +62,45 @@ bool may_have_run_once(const GivenUp& given_up, const model::ServiceRole& role) 
 
 class SwarmNowBuilder {
  public:
-  SwarmNowBuilder(const live::Dump& dump, const model::Cluster& cluster);
+  SwarmNowBuilder(const live::Swarm& dump, const model::Cluster& cluster);
   SwarmNow find();
 
  private:
-  int wanted_of(const live::DumpedService& service, const std::vector<live::Slot>& slots) const;
-  void add_idle_nodes(const live::DumpedService& dumped, ServiceNow& service) const;
-  bool has_forgotten_task(const live::DumpedService& dumped, const std::vector<live::Slot>& slots) const;
-  ServiceNow of_dumped(const live::DumpedService& dumped, const GivenUp* given_up);
+  int wanted_of(const live::RunningService& service, const std::vector<live::Slot>& slots) const;
+  void add_idle_nodes(const live::RunningService& dumped, ServiceNow& service) const;
+  bool has_forgotten_task(const live::RunningService& dumped, const std::vector<live::Slot>& slots) const;
+  ServiceNow of_dumped(const live::RunningService& dumped, const GivenUp* given_up);
   ServiceNow of_name(const std::string& name);
 
-  const live::Dump& dump_;
+  const live::Swarm& dump_;
   const model::Cluster& cluster_;
   stackfile::DataPlaces places_;
   NodesNow nodes_;
-  /// The keys are service ids in tasks_, and service names in left_out_.
-  std::map<std::string_view, Tasks> tasks_, left_out_;
+  std::map<std::string_view, Tasks> left_out_;                    // The keys are service names.
   std::map<std::string_view, const live::ReplicaCount*> counts_;  // The keys are service names.
   std::set<std::string> silent_;
 };
 
-SwarmNowBuilder::SwarmNowBuilder(const live::Dump& dump, const model::Cluster& cluster)
+SwarmNowBuilder::SwarmNowBuilder(const live::Swarm& dump, const model::Cluster& cluster)
     : dump_(dump), cluster_(cluster), places_(dump.volumes, cluster.shared), nodes_(dump) {
-  for (const live::DumpedTask& task : dump.tasks) tasks_[task.service].push_back(&task);
-  for (const live::DumpedTask& task : dump.left_out_tasks) left_out_[task.service].push_back(&task);
+  for (const live::Task& task : dump.left_out_tasks) left_out_[task.service].push_back(&task);
   for (const live::ReplicaCount& count : dump.counts) counts_.emplace(count.service, &count);
 }
 
-int SwarmNowBuilder::wanted_of(const live::DumpedService& service, const std::vector<live::Slot>& slots) const {
+int SwarmNowBuilder::wanted_of(const live::RunningService& service, const std::vector<live::Slot>& slots) const {
   if (model::is_run_once(service)) return 0;
   if (service.listed || (service.is_global() && service.placement_unknown))
     return static_cast<int>(
-        std::ranges::count_if(slots, [](const live::Slot& slot) { return live::is_meant_to_run(*slot.front()); }));
+        std::ranges::count_if(slots, [](const live::Slot& slot) { return slot.front()->is_meant_to_run(); }));
   if (!service.is_global()) return service.count();
-  const auto nodes = std::ranges::count_if(dump_.nodes, [&](const auto& node) { return may_run(service, node); });
+  const auto nodes = std::ranges::count_if(dump_.nodes, [&](const auto& node) { return live::may_run(service, node); });
   if (nodes > 0) return static_cast<int>(nodes);
   return static_cast<int>(std::ranges::count_if(
       nodes_.lost(), [&](const NodesNow::Node* node) { return would_run(service, *node->dumped); }));
 }
 
-void SwarmNowBuilder::add_idle_nodes(const live::DumpedService& dumped, ServiceNow& service) const {
-  for (const live::DumpedNode& node : dump_.nodes) {
+void SwarmNowBuilder::add_idle_nodes(const live::RunningService& dumped, ServiceNow& service) const {
+  for (const live::Node& node : dump_.nodes) {
     const bool active = node.availability.empty() || node.availability == "active";
     const bool drained_on_purpose = !active && node.manager;
     if ((active && !is_lost(node)) || drained_on_purpose || !would_run(dumped, node)) continue;
@@ -112,23 +110,23 @@ void SwarmNowBuilder::add_idle_nodes(const live::DumpedService& dumped, ServiceN
 
 /// The scheduler drops a pending task once its service is updated, also without a change. Source:
 /// github.com/moby/swarmkit manager/scheduler/scheduler.go, noSuitableNode.
-bool SwarmNowBuilder::has_forgotten_task(const live::DumpedService& dumped,
+bool SwarmNowBuilder::has_forgotten_task(const live::RunningService& dumped,
                                          const std::vector<live::Slot>& slots) const {
   const auto is_older = [&](const live::Slot& slot) {
-    const live::DumpedTask& task = *slot.front();
-    return task.state == "pending" && task.desired == "running" && task.created > 0 && task.created < dumped.changed &&
-           waits_only_for_a_node(task.why);
+    const live::Task& task = *slot.front();
+    return task.is_pending() && task.should_run() && task.created > 0 && task.created < dumped.changed &&
+           waits_only_for_a_node(task.error);
   };
   return std::ranges::any_of(slots, is_older) &&
-         std::ranges::any_of(dump_.nodes, [&](const live::DumpedNode& node) { return may_run(dumped, node); });
+         std::ranges::any_of(dump_.nodes, [&](const live::Node& node) { return live::may_run(dumped, node); });
 }
 
-ServiceNow SwarmNowBuilder::of_dumped(const live::DumpedService& dumped, const GivenUp* given_up) {
+ServiceNow SwarmNowBuilder::of_dumped(const live::RunningService& dumped, const GivenUp* given_up) {
   ServiceNow service{.name = dumped.name, .image = *dumped.image, .label = first_label_of(dumped)};
   service.global = dumped.is_global();
   service.data = local_data_of(places_.of(dumped));
   service.database = dumped.listed ? is_database_image(*dumped.image) : !catalogue::database_in_image(dumped).empty();
-  const std::vector<live::Slot> slots = live::slots_of(tasks_[dumped.id], dumped.is_global());
+  const std::vector<live::Slot> slots = live::slots_of(dumped);
   const auto count = counts_.find(dumped.name);
   if (live::shows_tasks(dump_)) {
     service.wanted = wanted_of(dumped, slots);
@@ -144,7 +142,7 @@ ServiceNow SwarmNowBuilder::of_dumped(const live::DumpedService& dumped, const G
   add_last_nodes(nodes_, &dumped, slots.empty() ? live::slots_of(left_out_[dumped.name], dumped.is_global()) : slots,
                  service, silent_);
   if (!service.left) add_possible_nodes(nodes_, &dumped, slots, service);
-  const auto is_pending = [](const live::Slot& slot) { return slot.front()->state == "pending"; };
+  const auto is_pending = [](const live::Slot& slot) { return slot.front()->is_pending(); };
   if (dumped.placement_unknown || std::ranges::none_of(slots, is_pending)) return service;
   service.forgotten = has_forgotten_task(dumped, slots);
   if (!service.forgotten) add_idle_nodes(dumped, service);
@@ -181,7 +179,7 @@ SwarmNow SwarmNowBuilder::find() {
   std::set<std::string> others;
   for (const auto& [name, count] : counts_) others.emplace(name);
   for (const auto& [name, tasks] : left_out_) others.emplace(name);
-  for (const live::DumpedService& dumped : dump_.services) {
+  for (const live::RunningService& dumped : dump_.services) {
     others.erase(dumped.name);
     const auto found = std::ranges::find(all_given_up, &dumped, &GivenUp::service);
     const GivenUp* given_up = found == all_given_up.end() ? nullptr : &*found;
@@ -216,7 +214,7 @@ const ServiceNow* SwarmNow::stranded(std::string_view name) const {
   return found == services.end() ? nullptr : &*found;
 }
 
-SwarmNow swarm_now(const live::Dump& dump, const model::Cluster& cluster) {
+SwarmNow swarm_now(const live::Swarm& dump, const model::Cluster& cluster) {
   return SwarmNowBuilder(dump, cluster).find();
 }
 

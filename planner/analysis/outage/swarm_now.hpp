@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "planner/base/model/cluster.hpp"
-#include "planner/input/live/dump.hpp"
+#include "planner/input/live/swarm.hpp"
 #include "planner/input/stackfile/kept_data.hpp"
 
 namespace planner::outage {
@@ -96,7 +96,7 @@ struct SwarmNow {
 
 /// Builds the summary. `cluster` is swarmplan's model of the nodes and services. It must have been built from `dump`,
 /// with Cluster::roles, which says what each service does, filled in.
-SwarmNow swarm_now(const live::Dump& dump, const model::Cluster& cluster);
+SwarmNow swarm_now(const live::Swarm& dump, const model::Cluster& cluster);
 
 /// Completes `now` with facts from the `services` of a stack file, such as their local data. `places` tells which nodes
 /// can reach the data of each mount of that file. `stack` is the name of the stack in the Swarm, or

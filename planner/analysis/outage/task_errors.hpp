@@ -1,6 +1,6 @@
 #pragma once
-// Looks up what the error message of a Swarm task means, and how to fix the error. The report and `lint` share this
-// table.
+// Looks up what the error message of a Swarm task means, and how to fix the error. The report, `lint` and `deploy`
+// share this table.
 #include <array>
 #include <string>
 #include <string_view>
@@ -10,7 +10,7 @@ namespace planner::outage {
 /// TaskError describes one known error. `meaning` and `fix` start in lower case and have no final full stop.
 struct TaskError {
   /// Docker's message matches if it contains one of these patterns, in which * stands for any text.
-  std::array<std::string_view, 4> marks;
+  std::array<std::string_view, 8> marks;
   std::string_view meaning;
   std::string_view fix;
   /// This optional shell command is printed after the fix. It may have the placeholders {service}, {image} and {label}.
@@ -18,6 +18,7 @@ struct TaskError {
   std::string_view command = {};
   bool moves = false;     // If true, the fix lets a task start on a node on which it could not start before.
   bool of_image = false;  // If true, the image is at fault, so the image from before an update may still work.
+  bool of_pull = false;   // If true, the node could not pull the image.
   bool of_path = false;   // If true, the fix creates a missing bind-mount path, which then has no data.
   bool of_nodes = false;  // If true, the error ends when a node that meets the constraints takes tasks.
 };

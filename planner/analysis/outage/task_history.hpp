@@ -1,37 +1,33 @@
 #pragma once
 // Reads the task history of one replica in a running Swarm, to tell whether the replica is being updated, why it fails,
 // and when it left a node. A live::Slot lists the tasks of one replica: first the one that is meant to run, then the
-// others from newest to oldest. DumpedTask and DumpedNode are a task and a node as Docker's output shows them.
+// others from newest to oldest.
 #include <cstdint>
 
 #include "planner/input/live/task_slots.hpp"
 
 namespace planner::outage {
 
-/// Returns true if the task's state is Running, Shutdown, Complete, Failed or Orphaned.
-bool has_run(const live::DumpedTask& task);
-/// Returns true if the task's state is Failed or Rejected.
-bool has_error(const live::DumpedTask* task);
 /// Returns true if the task should run and has a node, but has not reached the state Running yet.
-bool is_being_started(const live::DumpedTask& task);
+bool is_being_started(const live::Task& task);
 
-/// Returns true if a task was rejected and no newer task has run, in the sense of has_run.
+/// Returns true if a task was rejected and no newer task has run.
 bool was_rejected(const live::Slot& slot);
 
 /// Returns the task that a stop-first update is stopping while the new task waits without an error, or null.
-const live::DumpedTask* task_being_replaced(const live::Slot& slot);
+const live::Task* task_being_replaced(const live::Slot& slot);
 
 /// Detects a replica that ran on one node and has since been rejected only by other nodes, for example because they
 /// lack its image. Returns the last task that ran, or null if the history is different.
-const live::DumpedTask* task_before_rejections(const live::Slot& slot);
+const live::Task* task_before_rejections(const live::Slot& slot);
 
 /// Detects a replica that fails since its image changed, for example from web:1 to web:2. Returns the last task that
 /// ran without an error, which has the old image, or null if the history is different.
-const live::DumpedTask* task_before_new_image(const live::Slot& slot);
+const live::Task* task_before_new_image(const live::Slot& slot);
 
 /// Returns how many seconds ago the replica began to run on another node after `task`, according to the table of
 /// `docker service ps`. Returns -1 if the input does not show that.
-std::int64_t age_of_move(const live::Slot& slot, const live::DumpedTask& task);
+std::int64_t age_of_move(const live::Slot& slot, const live::Task& task);
 
 /// Departure says when a replica left a node that is now down, and thus whether its latest data may be on that node.
 enum class Departure {
@@ -44,7 +40,7 @@ enum class Departure {
 /// if it is more than an hour earlier. If the input has no timestamps, age_of_move is compared with `age_of_loss`, the
 /// seconds since the node went down according to `docker service ps` (0 if it does not show them). In that case, a
 /// later task that is already Shutdown on another node also gives `before_loss`.
-Departure departure_of(const live::Slot& slot, const live::DumpedTask& task, const live::DumpedNode& node,
+Departure departure_of(const live::Slot& slot, const live::Task& task, const live::Node& node,
                        std::int64_t age_of_loss);
 
 }  // namespace planner::outage

@@ -13,20 +13,9 @@ std::int64_t generic_left(const Node& node, const NodeUse& state, const std::str
   return 0;
 }
 
-bool has_resources(const Node& node, const NodeUse& state, const Service& service) {
-  if (service.nano_cpus > state.nano_cpus || service.memory > state.memory) return false;
-  return std::ranges::all_of(
-      service.generic, [&](const auto& wanted) { return wanted.second <= generic_left(node, state, wanted.first); });
-}
-
 /// Swarm skips this filter for a service without reservations.
 bool reserves(const Service& service) {
   return service.nano_cpus != 0 || service.memory != 0 || !service.generic.empty();
-}
-
-bool port_is_taken(const NodeUse& state, const Service& service) {
-  return std::ranges::any_of(
-      service.ports, [&](const HostPort& port) { return std::ranges::find(state.ports, port) != state.ports.end(); });
 }
 
 std::string reported(int count, const char* before, const char* after) {
@@ -37,37 +26,46 @@ std::string reported(int count, const char* before, const char* after) {
 
 Filters::Filter Filters::first_failed(NodeIndex node) const {
   const NodeState& state = state_.nodes[node];
-  if (state.status != Status::ready || state.availability != Availability::active) return ready;
   const NodeUse& use = state_.uses[node];
   const Service& service = state_.layout->services[service_];
   const View& view = state_.layout->view_of(service_);
-  if (reserves(service) && !has_resources(state_.layout->nodes[node], use, service)) return resources;
-  if (!view.constraint[node]) return constraint;
-  if (!view.platform[node]) return platform;
-  if (port_is_taken(use, service)) return host_port;
-  if (service.max_per_node > 0 && state_.services[service_].on_node[node] >= service.max_per_node) return max_replicas;
-  return passed;
+  std::vector<std::int64_t> needed, free;
+  for (const auto& [kind, amount] : service.generic) {
+    needed.push_back(amount);
+    free.push_back(generic_left(state_.layout->nodes[node], use, kind));
+  }
+  const docker::Room room = docker::room_on<HostPort>(
+      {.nano_cpus = use.nano_cpus,
+       .memory = use.memory,
+       .generic = free,
+       .taken_ports = use.ports,
+       .own_tasks = service.max_per_node > 0 ? state_.services[service_].on_node[node] : 0,
+       .takes_tasks = state.status == Status::ready && state.availability == Availability::active,
+       .meets_constraints = view.constraint[node],
+       .has_platform = view.platform[node]},
+      {service.nano_cpus, service.memory, needed, service.ports, service.max_per_node});
+  return room.tasks > 0 ? Filter::none : room.limit;
 }
 
 bool Filters::pass(NodeIndex node) {
   const Filter failed = first_failed(node);
-  if (failed == passed)
+  if (failed == Filter::none)
     failures_.fill(0);
   else
-    ++failures_[static_cast<std::size_t>(failed)];
-  return failed == passed;
+    ++failures_of(failed);
+  return failed == Filter::none;
 }
 
 bool Filters::fail_everywhere(NodeIndex pinned_to, int unavailable) {
-  if (first_failed(pinned_to) != ready || reserves(state_.layout->services[service_])) return false;
-  failures_[ready] += unavailable;
-  failures_[constraint] += static_cast<int>(state_.nodes.size()) - unavailable;
+  if (first_failed(pinned_to) != Filter::ready || reserves(state_.layout->services[service_])) return false;
+  failures_of(Filter::ready) += unavailable;
+  failures_of(Filter::constraints) += static_cast<int>(state_.nodes.size()) - unavailable;
   return true;
 }
 
 std::string Filters::explain() const {
   if (failures_ == decltype(failures_){}) return {};
-  std::array<std::size_t, passed> order{};
+  std::array<std::size_t, kFilters> order{};
   std::iota(order.begin(), order.end(), std::size_t{0});
   std::stable_sort(order.begin(), order.end(),
                    [&](std::size_t a, std::size_t b) { return failures_[a] > failures_[b]; });
@@ -77,11 +75,11 @@ std::string Filters::explain() const {
     if (count == 0) continue;
     if (!text.empty()) text += "; ";
     switch (static_cast<Filter>(filter)) {
-      case ready: text += reported(count, "", " not available for new tasks"); break;
-      case resources: text += reported(count, "insufficient resources on ", ""); break;
-      case constraint: text += reported(count, "scheduling constraints not satisfied on ", ""); break;
-      case platform: text += reported(count, "unsupported platform on ", ""); break;
-      case host_port: text += reported(count, "host-mode port already in use on ", ""); break;
+      case Filter::ready: text += reported(count, "", " not available for new tasks"); break;
+      case Filter::resources: text += reported(count, "insufficient resources on ", ""); break;
+      case Filter::constraints: text += reported(count, "scheduling constraints not satisfied on ", ""); break;
+      case Filter::platform: text += reported(count, "unsupported platform on ", ""); break;
+      case Filter::host_ports: text += reported(count, "host-mode port already in use on ", ""); break;
       default: text += "max replicas per node limit exceed";
     }
   }

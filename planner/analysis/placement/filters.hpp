@@ -7,9 +7,8 @@
 
 namespace planner::placement {
 
-/// swarmkit's filters in its order: ready, resources, constraints, platform, host ports, replicas per node. The filters
-/// for plugins and CSI volumes are left out, since specs have neither. Like the engine, it counts the failures of each
-/// filter since a node last passed, and builds the explanation from these counts.
+/// Specs have no plugins, so every node passes that filter. Like the engine, it counts the failures of each filter
+/// since a node last passed, and builds the explanation from these counts.
 class Filters {
  public:
   Filters(const State& state, ServiceIndex service) : state_(state), service_(service) {}
@@ -24,12 +23,14 @@ class Filters {
   std::string explain() const;
 
  private:
-  enum Filter { ready, resources, constraint, platform, host_port, max_replicas, passed };
+  using Filter = docker::Filter;
+  static constexpr auto kFilters = static_cast<std::size_t>(Filter::none);
   Filter first_failed(NodeIndex node) const;
+  int& failures_of(Filter filter) { return failures_[static_cast<std::size_t>(filter)]; }
 
   const State& state_;
   ServiceIndex service_;
-  std::array<int, passed> failures_{};
+  std::array<int, kFilters> failures_{};
 };
 
 }  // namespace planner::placement

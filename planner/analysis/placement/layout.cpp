@@ -44,20 +44,6 @@ void add_to_tree(View& view, KnownBranches& known, const Node& node, const Servi
   view.leaf.push_back(branch);
 }
 
-/// The scheduler accepts two names for each of two architectures.
-std::string_view normal_arch(std::string_view arch) {
-  return arch == "x86_64" ? "amd64" : arch == "aarch64" ? "arm64" : arch;
-}
-
-bool runs_on(const Service& service, const docker::NodeAttributes& node) {
-  const auto equal = [](std::string_view wanted, const std::optional<std::string>& actual) {
-    return wanted.empty() || !actual || normal_arch(wanted) == normal_arch(*actual);
-  };
-  return service.platforms.empty() || std::ranges::any_of(service.platforms, [&](const Platform& platform) {
-           return equal(platform.arch, node.arch) && equal(platform.os, node.os);
-         });
-}
-
 /// Thousands of services may each ask for a label of their own, so they share what they can.
 class ViewMaker {
  public:
@@ -71,7 +57,8 @@ class ViewMaker {
     if (candidates(service).size() == 1) view.pinned_to = candidates(service).front();
     view.platform.assign(nodes_.size(), true);
     if (!service.platforms.empty())
-      for (const NodeIndex node : nodes_.indices()) view.platform[node] = runs_on(service, nodes_[node].attributes);
+      for (const NodeIndex node : nodes_.indices())
+        view.platform[node] = docker::has_platform(nodes_[node].attributes, service.platforms);
     return view;
   }
 

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "planner/base/docker/node_match.hpp"
+#include "planner/base/docker/node_filters.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::placement {
@@ -31,18 +31,8 @@ struct Node {
   Generic generic;
 };
 
-/// A port in host mode.
-struct HostPort {
-  std::string protocol;
-  int port = 0;
-
-  friend bool operator==(const HostPort&, const HostPort&) = default;
-};
-
-/// Of the image; empty: any.
-struct Platform {
-  std::string os, arch;
-};
+using docker::HostPort;
+using docker::Platform;
 
 struct Service {
   std::string name;

@@ -163,4 +163,24 @@ bool asks_for_login(std::string_view registry) {
          std::ranges::any_of(ends, [&](std::string_view end) { return registry.ends_with(end); });
 }
 
+ImageName name_of_image(const std::string& image) {
+  ImageName name = parse_image_name(image).value_or(ImageName{"", image, "", ""});
+  if (name.tag.empty() && name.digest.empty()) name.tag = "latest";
+  return name;
+}
+
+bool is_build_of(const std::string& running, const std::string& requested) {
+  const ImageName present = name_of_image(running), wanted = name_of_image(requested);
+  return has_same_repository(running, requested) && present.tag == wanted.tag &&
+         (wanted.digest.empty() || wanted.digest == present.digest);
+}
+
+bool has_same_repository(const std::string& first, const std::string& second) {
+  return has_same_registry(first, second) && name_of_image(first).path == name_of_image(second).path;
+}
+
+bool has_same_registry(const std::string& first, const std::string& second) {
+  return name_of_image(first).registry == name_of_image(second).registry;
+}
+
 }  // namespace planner::docker

@@ -34,4 +34,13 @@ bool asks_for_login(std::string_view registry);
 /// A login there ends after 12 hours: https://docs.aws.amazon.com/AmazonECR/latest/userguide/registry_auth.html
 bool has_short_login(std::string_view registry);
 
+/// Gives a name without a tag and a digest the tag `latest`. An invalid name becomes the path.
+ImageName name_of_image(const std::string& image);
+
+/// Returns true if both have the same name and tag, and `running` has the digest that `requested` may have.
+bool is_build_of(const std::string& running, const std::string& requested);
+
+bool has_same_repository(const std::string& first, const std::string& second);
+bool has_same_registry(const std::string& first, const std::string& second);
+
 }  // namespace planner::docker

@@ -5,38 +5,20 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
-#include <nlohmann/json.hpp>
 #include <utility>
 
 namespace planner::drills {
 namespace {
 
-using Answer = nlohmann::json;
-
-std::string text_at(const Answer& json, const char* pointer) { return json.value(Answer::json_pointer(pointer), ""); }
-
-TaskPhase phase_of(const std::string& state, const std::string& error) {
-  if (state == "pending" && error.starts_with("no suitable node")) return TaskPhase::pending;
-  if (state == "starting") return TaskPhase::starting;
-  if (state == "running") return TaskPhase::running;
-  if (state == "complete") return TaskPhase::complete;
-  if (state == "failed") return TaskPhase::failed;
-  if (state == "rejected") return TaskPhase::rejected;
-  if (state == "shutdown" || state == "orphaned" || state == "remove") return TaskPhase::ended;
-  return TaskPhase::preparing;
-}
-
-CensusTask task_of(const Answer& json) {
-  const std::string state = text_at(json, "/Status/State"), error = text_at(json, "/Status/Err");
-  const std::string desired = text_at(json, "/DesiredState");
-  CensusTask task;
-  task.id = text_at(json, "/ID");
-  task.slot = json.contains("Slot") ? json["Slot"].dump() : text_at(json, "/NodeID");
-  task.phase = phase_of(state, error);
-  task.wanted = desired == "running" || desired == "ready" || desired == "accepted" || desired == "complete";
-  task.state = error.empty() ? state : fmt::format("{} ({})", state, error);
-  task.container = text_at(json, "/Status/ContainerStatus/ContainerID");
-  return task;
+CensusTask census_task(const live::Task& task, std::size_t service) {
+  CensusTask own{task.id, service, task.slot > 0 ? std::to_string(task.slot) : task.node};
+  // A task is also pending for the moment before the scheduler looks at it.
+  const bool is_on_its_way = task.phase() <= TaskPhase::pending && !task.has_no_suitable_node();
+  own.phase = is_on_its_way ? TaskPhase::preparing : task.phase();
+  own.wanted = !task.is_given_up();
+  own.state = task.error.empty() ? task.state : fmt::format("{} ({})", task.state, task.error);
+  own.container = task.container;
+  return own;
 }
 
 bool runs_on(const CensusTask& task, const std::vector<EngineIndex>& engines) {
@@ -46,38 +28,25 @@ bool runs_on(const CensusTask& task, const std::vector<EngineIndex>& engines) {
 
 }  // namespace
 
-std::optional<TaskCensus> read_census(const RehearsalPlan& plan, std::string_view tasks, std::string_view services,
-                                      std::string_view nodes) {
-  Answer all_tasks = Answer::parse(tasks, nullptr, false);
-  const Answer all_services = Answer::parse(services, nullptr, false), all_nodes = Answer::parse(nodes, nullptr, false);
-  if (!all_tasks.is_array() || !all_services.is_array() || !all_nodes.is_array()) return std::nullopt;
-  const std::vector<ApplicationService>& known = plan.application->services;
-  std::map<std::string, std::size_t> service_by_id;
-  for (const Answer& service : all_services)
-    if (const auto found = std::ranges::find(known, text_at(service, "/Spec/Name"), &ApplicationService::deployed);
-        found != known.end())
-      service_by_id[text_at(service, "/ID")] = static_cast<std::size_t>(found - known.begin());
+TaskCensus census_of(const RehearsalPlan& plan, const live::Swarm& swarm) {
   std::map<std::string, EngineIndex> engine_by_id;
-  for (const Answer& node : all_nodes)
+  for (const live::Node& node : swarm.nodes)
     for (const EngineIndex engine : plan.engines.indices())
-      if (plan.engines[engine].name == text_at(node, "/Description/Hostname"))
-        engine_by_id[text_at(node, "/ID")] = engine;
-  std::sort(all_tasks.begin(), all_tasks.end(),
-            [](const Answer& a, const Answer& b) { return text_at(a, "/CreatedAt") < text_at(b, "/CreatedAt"); });
+      if (plan.engines[engine].name == node.hostname) engine_by_id[node.id] = engine;
+
   TaskCensus census;
-  std::map<std::pair<std::size_t, std::string>, TaskPhase> latest_in_slot;
-  for (const Answer& json : all_tasks) {
-    const auto service = service_by_id.find(text_at(json, "/ServiceID"));
-    if (service == service_by_id.end()) continue;
-    CensusTask& task = census.emplace_back(task_of(json));
-    task.service = service->second;
-    const TaskPhase before = std::exchange(latest_in_slot[{task.service, task.slot}], task.phase);
-    const bool is_delayed = text_at(json, "/DesiredState") == "ready";
-    task.follows_failure = is_delayed && (before == TaskPhase::failed || before == TaskPhase::rejected);
-    // The service is a job that repeats after its restart delay.
-    if (is_delayed && before == TaskPhase::complete) task.wanted = false;
-    if (const auto engine = engine_by_id.find(text_at(json, "/NodeID")); engine != engine_by_id.end())
-      task.engine = engine->second;
+  for (std::size_t number = 0; number < plan.application->services.size(); ++number) {
+    const live::RunningService* service = swarm.find_service(plan.application->services[number].deployed);
+    if (service == nullptr) continue;
+    std::map<std::string, TaskPhase> latest_in_slot;
+    for (auto task = service->tasks.rbegin(); task != service->tasks.rend(); ++task) {
+      CensusTask& own = census.emplace_back(census_task(*task, number));
+      const TaskPhase before = std::exchange(latest_in_slot[own.slot], own.phase);
+      own.follows_failure = task->is_held_back() && (before == TaskPhase::failed || before == TaskPhase::rejected);
+      // The service is a job that repeats after its restart delay.
+      if (task->is_held_back() && before == TaskPhase::complete) own.wanted = false;
+      if (const auto engine = engine_by_id.find(task->node); engine != engine_by_id.end()) own.engine = engine->second;
+    }
   }
   return census;
 }

@@ -11,20 +11,11 @@
 #include <vector>
 
 #include "planner/commands/drills/rehearsal.hpp"
+#include "planner/input/live/swarm.hpp"
 
 namespace planner::drills {
 
-/// TaskPhase groups Docker's task states.
-enum class TaskPhase {
-  pending,    // No node is suitable for the task.
-  preparing,  // Swarm has yet to start the container.
-  starting,   // The container runs, but has yet to pass its health check.
-  running,
-  complete,  // The container exited with 0.
-  failed,
-  rejected,  // The node could not start the task.
-  ended,     // Swarm has stopped the task or given up on it.
-};
+using live::TaskPhase;
 
 struct CensusTask {
   std::string id;
@@ -33,7 +24,7 @@ struct CensusTask {
   /// `slot` holds the slot number, or the node ID for a global service.
   std::string slot;
   /// The task is assigned to this node, if to any.
-  std::optional<EngineIndex> engine;
+  std::optional<EngineIndex> engine = {};
   TaskPhase phase = TaskPhase::preparing;
   /// If true, Swarm wants the task to run.
   bool wanted = true;
@@ -45,12 +36,10 @@ struct CensusTask {
   bool follows_failure = false;
 };
 
-/// The oldest task comes first.
+/// The oldest task of a service comes first.
 using TaskCensus = std::vector<CensusTask>;
 
-/// Parses the answers of the Engine API to /tasks, /services and /nodes. Returns nullopt if one of them is not a list.
-std::optional<TaskCensus> read_census(const RehearsalPlan& plan, std::string_view tasks, std::string_view services,
-                                      std::string_view nodes);
+TaskCensus census_of(const RehearsalPlan& plan, const live::Swarm& swarm);
 
 /// Returns the services that have a running task on one of `engines`, which must be sorted.
 std::set<std::size_t> services_on(const TaskCensus& census, const std::vector<EngineIndex>& engines);

@@ -48,9 +48,9 @@ Images images_in(const lint::StackFiles& stack, const model::FileLookup& read) {
 
 class Renamer {
  public:
-  Renamer(const live::Dump& dump, const lint::ServicesByStack& running, const lint::FoundStacks& found)
+  Renamer(const live::Swarm& dump, const lint::ServicesByStack& running, const lint::FoundStacks& found)
       : running_(running), found_(found) {
-    for (const live::DumpedService& service : dump.services)
+    for (const live::RunningService& service : dump.services)
       running_images_[service.name] = catalogue::image_word(service);
     for (const lint::StackFiles& stack : found.stacks)
       if (running.contains(stack.stack) && count_common(found.services.at(stack.stack), running.at(stack.stack)) > 0)
@@ -115,27 +115,24 @@ class Renamer {
 
 }  // namespace
 
-lint::ServicesByStack running_stacks(const live::Dump& dump) {
+lint::ServicesByStack running_stacks(const live::Swarm& dump) {
   lint::ServicesByStack stacks;
-  for (const live::DumpedService& service : dump.services)
+  for (const live::RunningService& service : dump.services)
     if (layout::is_cluster_name(service.stack) && service.name.starts_with(service.stack + "_"))
       stacks[service.stack].insert(service.name.substr(service.stack.size() + 1));
   return stacks;
 }
 
-std::map<std::string, std::string> nodes_of_services(const live::Dump& dump, const std::string& stack) {
-  std::map<std::string_view, std::string> hosts, keys;
-  for (const live::DumpedNode& node : dump.nodes) hosts[node.id] = node.hostname;
-  for (const live::DumpedService& service : dump.services)
-    if (service.stack == stack) keys[service.id] = service.key();
+std::map<std::string, std::string> nodes_of_services(const live::Swarm& dump, const std::string& stack) {
   std::map<std::string, std::string> nodes;
-  for (const live::DumpedTask& task : dump.tasks)
-    if (task.state == "running" && keys.contains(task.service) && hosts.contains(task.node))
-      nodes.emplace(keys[task.service], hosts[task.node]);
+  for (const live::RunningService& service : dump.services)
+    for (const live::Task& task : service.tasks)
+      if (const live::Node* node = task.is_running() && service.stack == stack ? dump.find_node(task.node) : nullptr)
+        nodes.emplace(service.key(), node->hostname);
   return nodes;
 }
 
-std::vector<std::string> take_running_names(const live::Dump& dump, const model::FileLookup& read,
+std::vector<std::string> take_running_names(const live::Swarm& dump, const model::FileLookup& read,
                                             lint::FoundStacks& found) {
   const lint::ServicesByStack running = running_stacks(dump);
   Renamer renamer(dump, running, found);

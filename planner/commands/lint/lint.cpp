@@ -24,6 +24,7 @@
 #include "planner/commands/pipeline/merge_stacks.hpp"
 #include "planner/input/intake/file_kind.hpp"
 #include "planner/input/intake/pasted_causes.hpp"
+#include "planner/input/live/task_slots.hpp"
 #include "planner/input/stackfile/named_files.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
 #include "planner/output/report/story/story.hpp"
@@ -44,13 +45,13 @@ void append(Linted& linted, rules::Checked checked) {
 }
 
 /// "nodes.json: 3 managers, 4 workers, 2 services with 6 tasks; zone from the node label zone"
-std::string looked_at(const model::Cluster& cluster, const live::Dump& dump) {
+std::string looked_at(const model::Cluster& cluster, const live::Swarm& dump) {
   const model::RoleCounts counts = model::count_roles(cluster.topology);
   std::string words = fmt::format("{}: {}, {}", dump.file, text::counted(counts.manager, "manager"),
                                   text::counted(counts.worker + counts.loadbalancer, "worker"));
   if (!dump.services.empty())
     words += fmt::format(", {} with {}", text::counted(static_cast<int>(dump.services.size()), "service"),
-                         text::counted(static_cast<int>(dump.tasks.size()), "task"));
+                         text::counted(static_cast<int>(live::all_tasks(dump).size()), "task"));
   const bool has_labels = dump.nodes.front().source == live::NodeSource::inspect;
   const std::string places = report::places_words(*cluster.live);
   return words + "; " + (!places.empty() ? places : has_labels ? "no node has a label for its zone" : "no zones");
@@ -120,7 +121,7 @@ struct Reader {
   std::string spec{};                          // the name of the last valid one
   std::optional<model::Cluster> planned{};     // its layout
   SharedFiles shared{};
-  std::optional<live::Dump> dump{};  // the last one
+  std::optional<live::Swarm> dump{};  // the last one
   outage::SwarmNow swarm_now{};      // what is down in it
   int specs = 0, dumps = 0;
 
@@ -183,7 +184,7 @@ struct Reader {
     if (!assessed.compose.empty()) excuse_unread(assessed, linted);
     rules::Facts& facts = assessed.report->facts;
     if (facts.dump) swarm_now = std::move(facts.swarm_now);
-    if (facts.dump && dump && !dump->tasks.empty() && pipeline::nodes_shown(facts) == pipeline::NodesShown::all)
+    if (facts.dump && dump && live::has_tasks(*dump) && pipeline::nodes_shown(facts) == pipeline::NodesShown::all)
       linted.looked_at.push_back(judged_as(facts.cluster));
     append(linted, {std::move(assessed.report->findings), std::move(assessed.allowed)});
   }

@@ -68,13 +68,13 @@ std::vector<text::Finding> with_errors_of_services(layout::Reading reading, std:
   return errors;
 }
 
-void add_labels_to_be_set(const model::PlaceLabels& places, live::Dump& dump) {
+void add_labels_to_be_set(const model::PlaceLabels& places, live::Swarm& dump) {
   if (places.to_be_set.empty()) return;
   const std::vector<std::string> names = live::node_names(dump);
   for (std::size_t i = 0; i < dump.nodes.size(); ++i)
     for (auto [label, end] = places.to_be_set.equal_range(names[i]); label != end; ++label) {
-      std::vector<live::DumpedLabel>& labels = dump.nodes[i].labels;
-      if (std::ranges::count(labels, label->second.first, &live::DumpedLabel::key) == 0)
+      std::vector<live::Label>& labels = dump.nodes[i].labels;
+      if (std::ranges::count(labels, label->second.first, &live::Label::key) == 0)
         labels.push_back({label->second.first, label->second.second, dump.nodes[i].where});
     }
 }
@@ -132,7 +132,7 @@ Opened open_dump(std::string_view text, std::string_view file, const model::Inpu
   return read_and_open_dump(text, file, inputs);
 }
 
-Opened open_dump(live::Dump dump, const model::InputFiles& inputs) {
+Opened open_dump(live::Swarm dump, const model::InputFiles& inputs) {
   const std::string file = dump.file;
   if (std::vector<text::Finding> mixed = rules::run_rules({.dump = &dump}, rules::voids_dump); !mixed.empty())
     return {std::nullopt, std::move(mixed), {}, std::move(dump)};
@@ -147,7 +147,8 @@ Opened open_dump(live::Dump dump, const model::InputFiles& inputs) {
             {}};
   Opened opened{live::make_cluster(dump, places), {}, {}, std::move(dump)};
   opened.compose = load_services(*opened.cluster, file, inputs);
-  if (std::optional<text::Finding> refused = refuse_large_cluster(*opened.cluster, file, opened.dump->tasks.size()))
+  if (std::optional<text::Finding> refused =
+          refuse_large_cluster(*opened.cluster, file, live::all_tasks(*opened.dump).size()))
     return {std::nullopt, {std::move(*refused)}, {}};
   add_quorums_and_roles(*opened.cluster, file, &*opened.dump);
   opened.swarm_now = outage::swarm_now(*opened.dump, *opened.cluster);

@@ -54,7 +54,7 @@ struct Opened {
   std::optional<model::Cluster> cluster;   // nullopt if the spec or the dump is invalid
   std::vector<text::Finding> errors;       // why it is invalid
   std::vector<text::Finding> compose;      // errors in the compose files; the services are then unknown
-  std::optional<live::Dump> dump = {};     // nullopt for a spec
+  std::optional<live::Swarm> dump = {};    // nullopt for a spec
   std::vector<std::string> left_out = {};  // services of the dump that are not in the stack files given with it
   outage::SwarmNow swarm_now = {};         // what is down in the dump
 };
@@ -67,7 +67,7 @@ Opened read_layout(std::string_view text, std::string_view file, const model::In
 
 /// Stages 1 and 2 of a dump.
 Opened open_dump(std::string_view text, std::string_view file, const model::InputFiles& inputs);
-Opened open_dump(live::Dump dump, const model::InputFiles& inputs);
+Opened open_dump(live::Swarm dump, const model::InputFiles& inputs);
 
 /// Stage 2 of a spec.
 Opened open_services(model::Cluster cluster, std::string_view file, const model::InputFiles& inputs);

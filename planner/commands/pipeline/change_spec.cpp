@@ -205,12 +205,12 @@ class SpecChange {
 
   /// Returns the running Swarm as a spec, as if the roles had been changed already.
   std::string import_with_roles() const {
-    live::Dump dump = *facts_.dump;
+    live::Swarm dump = *facts_.dump;
     const std::vector<std::string> names = live::node_names(dump);
     for (const bool promoted : {true, false})
       for (const model::NodeIndex node : promoted ? suggestion_.roles.promote : suggestion_.roles.demote) {
         const auto name = std::ranges::find(names, facts_.cluster.topology.nodes[node].id);
-        live::DumpedNode& changed = dump.nodes[static_cast<std::size_t>(name - names.begin())];
+        live::Node& changed = dump.nodes[static_cast<std::size_t>(name - names.begin())];
         changed.role = promoted ? "manager" : "worker";
         changed.manager.reset();
         if (promoted) changed.manager.emplace().reachability = "reachable";

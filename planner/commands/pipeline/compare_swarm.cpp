@@ -7,21 +7,21 @@
 #include "planner/input/intake/file_kind.hpp"
 #include "planner/input/layout/read_cluster.hpp"
 #include "planner/input/live/read_dump.hpp"
-#include "planner/input/stackfile/stack.hpp"
 #include "planner/output/report/moves/drift_formats.hpp"
 #include "planner/rules/run_rules.hpp"
 
 namespace planner::pipeline {
 
-DriftAnswer find_drift(const NamedText& spec, const NamedText& dump, std::string_view format,
-                       const model::InputFiles& inputs, int columns, const std::string& context) {
+DriftAnswer find_drift(const DriftQuestion& question) {
+  const NamedText &spec = question.spec, &dump = question.snapshot;
+  const model::InputFiles& inputs = question.inputs;
   if (std::optional<text::Finding> refused =
           intake::refuse_kind(spec.text, spec.name, intake::Wanted::spec, "drift")) {
     if (intake::kind_of("-", spec.text) == intake::FileKind::dump)
       refused->help = "write the spec first: swarmplan drift cluster.toml swarm.json";
     return {{std::move(*refused)}, {}};
   }
-  if (intake::kind_of("-", dump.text) != intake::FileKind::dump &&
+  if (question.asked == nullptr && intake::kind_of("-", dump.text) != intake::FileKind::dump &&
       layout::read_cluster(dump.text, dump.name, inputs.read).cluster)
     return {{{.rule = "unknown-file",
               .message = "drift compares a spec with a running Swarm, and this is a second spec",
@@ -40,25 +40,30 @@ DriftAnswer find_drift(const NamedText& spec, const NamedText& dump, std::string
               .message = "this plan is decentralized: it has no Swarm that could differ from it",
               .file = std::string(spec.name)}},
             {}};
-  if (std::optional<text::Finding> refused = intake::refuse_kind(dump.text, dump.name, intake::Wanted::dump, "drift"))
-    return {{std::move(*refused)}, {}};
-  const live::DumpReading reading = live::read_dump(dump.text, dump.name);
-  if (!reading.dump) return {reading.findings, {}};
-  if (std::vector<text::Finding> mixed = rules::run_rules({.dump = &*reading.dump}, rules::voids_dump); !mixed.empty())
+  live::DumpReading reading;
+  if (question.asked == nullptr) {
+    if (std::optional<text::Finding> refused = intake::refuse_kind(dump.text, dump.name, intake::Wanted::dump, "drift"))
+      return {{std::move(*refused)}, {}};
+    reading = live::read_dump(dump.text, dump.name);
+    if (!reading.dump) return {reading.findings, {}};
+  }
+  const live::Swarm& swarm = question.asked == nullptr ? *reading.dump : *question.asked;
+  if (std::vector<text::Finding> mixed = rules::run_rules({.dump = &swarm}, rules::voids_dump); !mixed.empty())
     return {std::move(mixed), {}};
-  if (reading.dump->nodes.front().source > live::NodeSource::node_ls)
+  if (swarm.nodes.empty() || swarm.nodes.front().source > live::NodeSource::node_ls)
     return {{{.rule = "unknown-file",
               .message = "drift compares nodes by their names, and this text does not list them all",
               .file = std::string(dump.name),
               .help = "add the output of docker node ls, or use swarmplan snapshot"}},
             {}};
   const drift::Drift found =
-      drift::find_drift(planned, stackfile::make_stack(planned), *reading.dump, {std::string(spec.name), context});
+      drift::find_drift(planned, swarm, {std::string(spec.name), question.context}, question.compare_services);
   const report::Compared compared{planned.name, std::string(spec.name), std::string(dump.name)};
   return {{},
-          format == "json" ? report::emit_drift_json(found).text()
-                           : report::emit_drift_text(found, compared, columns).text(),
-          !found.differences.empty()};
+          question.format == "json" ? report::emit_drift_json(found).text()
+                                    : report::emit_drift_text(found, compared, question.columns).text(),
+          !found.differences.empty(),
+          found.lacks_services};
 }
 
 }  // namespace planner::pipeline

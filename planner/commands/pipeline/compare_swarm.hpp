@@ -4,6 +4,7 @@
 #include <string_view>
 #include <vector>
 
+#include "planner/analysis/drift/drift.hpp"
 #include "planner/base/model/input_files.hpp"
 #include "planner/base/text/finding.hpp"
 #include "planner/base/text/visible_text.hpp"
@@ -19,12 +20,19 @@ struct DriftAnswer {
   std::vector<text::Finding> findings;  // errors in the spec or the dump; then there is no answer
   std::string content;
   bool differs = false;
+  bool lacks_services = false;  // as in Drift
 };
 
-/// `format`: text or json. `columns`: of the text. `context`: the Docker context that the dump is from, if it was
-/// named.
-DriftAnswer find_drift(const NamedText& spec, const NamedText& dump, std::string_view format,
-                       const model::InputFiles& inputs = {}, int columns = text::kPageWidth,
-                       const std::string& context = "");
+struct DriftQuestion {
+  NamedText spec, snapshot;
+  const live::Swarm* asked = nullptr;  // If it is set, it stands for the text of the snapshot.
+  drift::ServiceComparer compare_services = [](auto&&...) {};
+  std::string_view format = "text";  // or json
+  model::InputFiles inputs = {};
+  int columns = text::kPageWidth;
+  std::string context = {};  // the Docker context that was asked, if it was named
+};
+
+DriftAnswer find_drift(const DriftQuestion& question);
 
 }  // namespace planner::pipeline

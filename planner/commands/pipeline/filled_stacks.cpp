@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "planner/base/docker/env_file.hpp"
 #include "planner/base/docker/substitute.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/docker/variables.hpp"
@@ -108,13 +109,16 @@ void check_variables(const deployment::StackSetting& setting, const model::Stack
 }
 
 void check_env_file(const deployment::StackSetting& setting, const model::StackInput& input, const std::string& folder,
-                    const model::FileLookup& read, UnsetVariables& unset) {
+                    const model::FileLookup& read, UnsetVariables& unset, FilledStack& stack) {
   const std::optional<docker::Substituted> filled = docker::substitute(setting.value->text, input.scope->known);
   if (!filled || !filled->unset.empty()) return;
   const std::string path = text::path_from(folder, docker::literal_of(filled->text));
-  if (read(path).absent)
+  const model::FileReading file = read(path);
+  if (file.absent)
     unset.add_error(fmt::format("the env file {} of the service {} does not exist", path, setting.service),
                     "create it, or remove it from env_file");
+  for (const docker::EnvLine& line : docker::read_raw_env_file(file.text.value_or("")).lines)
+    if (!line.value && !input.scope->known.contains(line.name)) stack.unset_names[setting.service].insert(line.name);
 }
 
 void fill_as_written(const model::StackInput& input, const model::FileLookup& read, const model::Variables& shell,
@@ -128,7 +132,8 @@ void fill_as_written(const model::StackInput& input, const model::FileLookup& re
   if (!merged) return;
   for (const deployment::StackSetting& setting : deployment::open_settings(merged->root)) {
     check_variables(setting, input, shell, unset);
-    if (setting.path == "env_file") check_env_file(setting, input, text::folder_of(stack.files.front()), read, unset);
+    if (setting.path == "env_file")
+      check_env_file(setting, input, text::folder_of(stack.files.front()), read, unset, stack);
   }
   stack.read = with_values(std::move(*merged), input.scope->known).stack;
 }

@@ -1,7 +1,9 @@
 #pragma once
 // The stacks of a spec with all their values, as a deploy gives them to Docker. They exist only in memory.
 #include <cstdint>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -50,6 +52,9 @@ struct FilledStack {
   std::vector<text::Finding> errors = {};
   bool is_invalid = false;  // The errors are those of its files, and not of a missing value.
   std::vector<DefaultInUse> defaults = {};
+  model::VariableNames required = {};  // The errors name these variables, which have no value.
+  /// Maps the key of a service to the names without a value in its env files that are not set. Docker drops those.
+  std::map<std::string, std::set<std::string>> unset_names = {};
   std::vector<FilledObject> inline_objects = {};
   /// The stack as swarmplan reads it, unless its files have errors.
   std::optional<stackfile::StackFile> read = {};

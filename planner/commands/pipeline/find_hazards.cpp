@@ -180,7 +180,7 @@ void add_hazards_of_tasks(rules::Facts& facts) {
   const auto is_about_tasks = [](const rules::Rule& rule) {
     return rules::informs_evaluator(rule) &&
            (std::holds_alternative<rules::CheckOf<rules::JudgedStack>>(rule.check) ||
-            std::holds_alternative<rules::CheckOf<live::Dump>>(rule.also) || rules::group_of(rule).name == "live");
+            std::holds_alternative<rules::CheckOf<live::Swarm>>(rule.also) || rules::group_of(rule).name == "live");
   };
   std::vector<text::Finding> findings = rules::run_rules({.facts = &facts}, is_about_tasks);
   if (facts.cluster.only_runs())  // find_hazards has no dump.

@@ -60,7 +60,7 @@ std::string name_in_cluster(const model::Cluster& cluster, const std::string& na
 
 /// Marks the services that are one service in several zones. Those with a vote or with local data stay apart, so that
 /// advice and scripts protect each of them.
-void mark_zone_parts(model::Cluster& cluster, live::Dump* dump) {
+void mark_zone_parts(model::Cluster& cluster, live::Swarm* dump) {
   std::vector<const model::Service*> services;
   for (std::size_t i = 0; i < cluster.services.size(); ++i) {
     if (cluster.services[i].placeholder) return;
@@ -126,10 +126,10 @@ std::vector<text::Finding> check_declared_quorums(const model::Cluster& cluster,
   return layout::check_quorums(deployed, cluster.services, tasks_of, file);
 }
 
-std::vector<text::Finding> add_quorums_and_roles(model::Cluster& cluster, std::string_view file, live::Dump* dump) {
+std::vector<text::Finding> add_quorums_and_roles(model::Cluster& cluster, std::string_view file, live::Swarm* dump) {
   std::vector<systems::NamedService> services;
   if (dump != nullptr)
-    for (const live::DumpedService& service : dump->services)
+    for (const live::RunningService& service : dump->services)
       services.push_back(systems::with_hostname(service, service.other_keys, service.stack));
   else
     for (const model::Service& service : cluster.services)

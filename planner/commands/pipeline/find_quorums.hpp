@@ -10,7 +10,7 @@
 
 #include "planner/base/model/cluster.hpp"
 #include "planner/input/layout/declared_quorum.hpp"
-#include "planner/input/live/dump.hpp"
+#include "planner/input/live/swarm.hpp"
 
 namespace planner::pipeline {
 
@@ -25,7 +25,7 @@ std::vector<text::Finding> check_declared_quorums(const model::Cluster& cluster,
 /// the input is a spec. No quorum is recognised if the spec is decentralized, meaning that each host runs its own copy
 /// of the stack.
 std::vector<text::Finding> add_quorums_and_roles(model::Cluster& cluster, std::string_view file,
-                                                 live::Dump* dump = nullptr);
+                                                 live::Swarm* dump = nullptr);
 
 /// Beside [stacks], a spec still names the services of its own stack without a prefix. This adds it.
 void use_names_of_stacks(model::Cluster& cluster);

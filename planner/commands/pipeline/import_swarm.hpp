@@ -7,7 +7,7 @@
 #include "planner/base/model/cluster.hpp"
 #include "planner/base/model/input_files.hpp"
 #include "planner/base/text/finding.hpp"
-#include "planner/input/live/dump.hpp"
+#include "planner/input/live/swarm.hpp"
 
 namespace planner::pipeline {
 
@@ -21,7 +21,7 @@ struct Imported {
 };
 
 /// The spec has no mounts, so it says for each service which nodes reach its data. `running` is made of the dump.
-std::string imported_spec(const live::Dump& dump, model::Cluster running);
+std::string imported_spec(const live::Swarm& dump, model::Cluster running);
 
 Imported import_swarm(std::string_view dump, std::string_view file, const model::InputFiles& inputs);
 
@@ -31,5 +31,6 @@ struct WrittenStack {
 };
 
 WrittenStack write_live_stack(std::string_view dump, std::string_view file, const std::string& name);
+WrittenStack write_live_stack(const live::Swarm& swarm, std::string_view file, const std::string& name);
 
 }  // namespace planner::pipeline

@@ -20,6 +20,7 @@
 #include "planner/input/layout/place_names.hpp"
 #include "planner/input/live/free_resources.hpp"
 #include "planner/input/live/live_cluster.hpp"
+#include "planner/input/live/task_slots.hpp"
 #include "planner/input/stackfile/read_service.hpp"
 #include "planner/input/stackfile/stack.hpp"
 #include "planner/input/stackfile/stack_names.hpp"
@@ -122,7 +123,7 @@ void follow_spec(std::vector<model::Service> of_spec, Opened& opened) {
 }
 
 /// Rewrites constraints to use host names, because a layout knows its nodes only by name.
-void name_hosts(const live::Dump& dump, std::vector<model::Service>& services) {
+void name_hosts(const live::Swarm& dump, std::vector<model::Service>& services) {
   const std::vector<std::string> names = live::node_names(dump);
   for (model::Service& service : services)
     for (model::Text& constraint : service.constraints)
@@ -130,26 +131,26 @@ void name_hosts(const live::Dump& dump, std::vector<model::Service>& services) {
 }
 
 /// A list of tasks shows so little that one equal name may be chance: some image must be the same too.
-bool may_be_same(const model::Service& written, const live::DumpedService& running) {
+bool may_be_same(const model::Service& written, const live::RunningService& running) {
   const std::optional<docker::ImageName> own = docker::parse_image_name(*written.image);
   const std::optional<docker::ImageName> other = docker::parse_image_name(*running.image);
   return !running.listed || written.image.has_variable() || !own || !other || own->path == other->path;
 }
 
 /// Returns the name of the stack that runs the services `unnamed`, or an empty string if it is not known.
-std::string running_stack(const live::Dump& dump, const std::vector<model::Service>& services,
+std::string running_stack(const live::Swarm& dump, const std::vector<model::Service>& services,
                           const std::set<std::string>& unnamed) {
   std::string stack = live::stack_with(dump, unnamed);
   std::map<std::string, const model::Service*> written;
   for (const model::Service& service : services)
     written.emplace(stackfile::deployed_name(stack, service.name), &service);
-  const auto is_written = [&](const live::DumpedService& running) {
+  const auto is_written = [&](const live::RunningService& running) {
     return written.contains(running.name) && may_be_same(*written.at(running.name), running);
   };
   return std::ranges::any_of(dump.services, is_written) ? stack : "";
 }
 
-void add_running_beside(const live::DumpedService& service, model::Cluster& cluster) {
+void add_running_beside(const live::RunningService& service, model::Cluster& cluster) {
   if (service.ports.empty()) return;
   const bool may_be_own = std::ranges::any_of(cluster.stacks, [&](const model::StackSource& stack) {
     return stack.guessed || stack.name == model::kUnknownStack || stack.name == service.stack;
@@ -160,7 +161,7 @@ void add_running_beside(const live::DumpedService& service, model::Cluster& clus
 }
 
 /// The stack gets the capacity that the other tasks have not reserved, as in `lint`.
-void follow_dump(live::Dump& dump, const model::InputFiles& inputs, Opened& opened) {
+void follow_dump(live::Swarm& dump, const model::InputFiles& inputs, Opened& opened) {
   model::Cluster& cluster = *opened.cluster;
   // Services of stacks named with --stack go into `replaced`, and the others into `unnamed`.
   std::set<std::string> replaced, unnamed;
@@ -171,22 +172,22 @@ void follow_dump(live::Dump& dump, const model::InputFiles& inputs, Opened& open
   for (const std::string& name : unnamed)
     if (!stack.empty()) replaced.insert(stackfile::deployed_name(stack, name));
   cluster.running_beside.emplace();
-  for (const live::DumpedService& service : dump.services)
+  for (const live::RunningService& service : dump.services)
     if (!replaced.contains(service.name) &&
         !(stack.empty() && unnamed.contains(service.name.substr(service.name.find('_') + 1)))) {
       opened.left_out.push_back(service.name);
       add_running_beside(service, cluster);
     }
   name_hosts(dump, cluster.services);
-  if (!dump.tasks.empty()) {
-    const live::Dump rest = live::with_free_resources(dump, replaced);
+  if (live::has_tasks(dump)) {
+    const live::Swarm rest = live::with_free_resources(dump, replaced);
     cluster.topology = live::make_cluster(rest, live::find_places(rest, inputs.places)).topology;
   }
   cluster.topology.labels_unknown = dump.nodes.front().source != live::NodeSource::inspect;
   cluster.live->tasks.clear();
   cluster.live->shows_tasks = false;
   dump.services.clear();
-  dump.tasks.clear();
+  dump.other_tasks.clear();
   dump.counts.clear();
   if (cluster.topology.labels_unknown && dump.nodes.back().source == live::NodeSource::node_ls) dump.not_shown.clear();
 }

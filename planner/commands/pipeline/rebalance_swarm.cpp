@@ -7,6 +7,7 @@
 #include "planner/analysis/drift/drift.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/input/live/live_cluster.hpp"
+#include "planner/input/live/task_slots.hpp"
 #include "planner/input/stackfile/stack.hpp"
 #include "planner/output/report/moves/rebalance_formats.hpp"
 
@@ -22,7 +23,7 @@ RebalanceAnswer rebalance(std::string_view dump, std::string_view file, std::str
               .file = std::string(file),
               .help = "swarmplan snapshot prints nodes, services and tasks"}},
             {}};
-  if (opened.dump->tasks.empty() || live::nothing_runs(*opened.dump))
+  if (!live::has_tasks(*opened.dump) || live::nothing_runs(*opened.dump))
     return {{{.rule = "unknown-file",
               .message = "this snapshot has no tasks that run, so nothing shows how they are spread",
               .file = std::string(file),
@@ -41,8 +42,8 @@ RebalanceAnswer rebalance(std::string_view dump, std::string_view file, std::str
                          : report::emit_rebalance_text(found, opened.cluster->name, std::string(file), columns).text()};
 }
 
-void add_stopped_update(failure::ForceUpdate& update, const live::Dump& dump) {
-  const auto service = std::ranges::find(dump.services, update.service, &live::DumpedService::name);
+void add_stopped_update(failure::ForceUpdate& update, const live::Swarm& dump) {
+  const auto service = std::ranges::find(dump.services, update.service, &live::RunningService::name);
   if (service == dump.services.end()) return;
   const std::string_view why =
       service->update_state.ends_with("paused")

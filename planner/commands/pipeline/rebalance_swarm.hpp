@@ -8,7 +8,7 @@
 #include "planner/base/model/input_files.hpp"
 #include "planner/base/text/finding.hpp"
 #include "planner/base/text/visible_text.hpp"
-#include "planner/input/live/dump.hpp"
+#include "planner/input/live/swarm.hpp"
 
 namespace planner::pipeline {
 
@@ -22,6 +22,6 @@ RebalanceAnswer rebalance(std::string_view dump, std::string_view file, std::str
                           const model::InputFiles& inputs = {}, int columns = text::kPageWidth);
 
 /// A forced update continues one that was stopped.
-void add_stopped_update(failure::ForceUpdate& update, const live::Dump& dump);
+void add_stopped_update(failure::ForceUpdate& update, const live::Swarm& dump);
 
 }  // namespace planner::pipeline

@@ -201,9 +201,9 @@ std::vector<drills::Drill> drills_of(const rules::Facts& facts, const RehearsalQ
 }
 
 /// The engines of a rehearsal all start, those that are down in the dump too.
-void note_nodes_down(const live::Dump& dump, std::vector<std::string>& notes) {
+void note_nodes_down(const live::Swarm& dump, std::vector<std::string>& notes) {
   std::vector<std::string> down;
-  for (const live::DumpedNode& node : dump.nodes)
+  for (const live::Node& node : dump.nodes)
     if (live::is_down(node)) down.push_back(live::name_of(node));
   if (!down.empty())
     notes.push_back(fmt::format("Every node was booted, also {}, which {} down in the snapshot.", text::enumerate(down),

@@ -9,16 +9,16 @@
 namespace planner::pipeline {
 namespace {
 
-std::set<std::string_view> services_without_placement(const live::Dump& dump) {
+std::set<std::string_view> services_without_placement(const live::Swarm& dump) {
   std::set<std::string_view> names;
-  for (const live::DumpedService& service : dump.services)
+  for (const live::RunningService& service : dump.services)
     if (service.placement_unknown) names.insert(service.name);
   return names;
 }
 
 }  // namespace
 
-void drop_guesses(std::vector<text::Finding>& findings, const live::Dump& dump) {
+void drop_guesses(std::vector<text::Finding>& findings, const live::Swarm& dump) {
   const std::set<std::string_view> unknown = services_without_placement(dump);
   std::erase_if(findings, [&](const text::Finding& finding) {
     const rules::Rule* rule = unknown.contains(finding.place) ? rules::find_rule(finding.rule) : nullptr;

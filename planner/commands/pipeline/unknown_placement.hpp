@@ -5,12 +5,12 @@
 #include <vector>
 
 #include "planner/base/text/finding.hpp"
-#include "planner/input/live/dump.hpp"
+#include "planner/input/live/swarm.hpp"
 
 namespace planner::pipeline {
 
 /// Removes the findings about services whose placement the dump does not show. `findings` are the lint results for that
 /// same dump. Keeps the findings of the rules about running tasks and about the managers' quorum.
-void drop_guesses(std::vector<text::Finding>& findings, const live::Dump& dump);
+void drop_guesses(std::vector<text::Finding>& findings, const live::Swarm& dump);
 
 }  // namespace planner::pipeline

@@ -59,6 +59,7 @@ void UnsetVariables::finish(FilledStack& stack) {
                                                : "put the missing env file " + absent_file_ + " in place"));
   std::ranges::move(errors_, std::back_inserter(stack.errors));
   stack.defaults = std::move(defaults_);
+  for (const auto& [name, hint] : required_) stack.required.insert(name);
 }
 
 }  // namespace planner::pipeline

@@ -12,8 +12,8 @@ void draft_update(const WrittenInput& input, const model::Service& service, cons
   const auto add = [&](const char* option, const std::string& value) { words.insert(words.end(), {option, value}); };
 
   // The layout names a node by its host name, where the service may name it by its id.
-  const std::vector<live::DumpedService>& running = input.facts.dump->services;
-  const auto dumped = std::ranges::find(running, service.name, &live::DumpedService::name);
+  const std::vector<live::RunningService>& running = input.facts.dump->services;
+  const auto dumped = std::ranges::find(running, service.name, &live::RunningService::name);
   for (std::size_t i = 0; i < service.constraints.size(); ++i) {
     const auto is_it = [&](const model::Text& each) { return *each == *service.constraints[i]; };
     const bool is_dumped = dumped != running.end() && i < dumped->constraints.size();

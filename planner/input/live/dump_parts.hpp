@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "planner/input/live/dump.hpp"
 #include "planner/input/live/json_values.hpp"
+#include "planner/input/live/swarm.hpp"
 
 namespace planner::live {
 

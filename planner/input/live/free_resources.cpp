@@ -7,7 +7,7 @@ namespace planner::live {
 namespace {
 
 /// The stacks in which the service has one of these names. A list of tasks shows a stack only in front of the name.
-std::vector<std::string> stacks_of(const DumpedService& service, const std::set<std::string>& names) {
+std::vector<std::string> stacks_of(const RunningService& service, const std::set<std::string>& names) {
   std::vector<std::string> stacks;
   const std::string& name = service.name;
   for (std::size_t end = name.find('_', 1); end != std::string::npos; end = name.find('_', end + 1))
@@ -16,7 +16,7 @@ std::vector<std::string> stacks_of(const DumpedService& service, const std::set<
   return stacks;
 }
 
-void take_reserved(DumpedNode& node, const DumpedService& service) {
+void take_reserved(Node& node, const RunningService& service) {
   const auto take = [](std::int64_t& from, std::int64_t amount) { from -= std::min(from, amount); };
   if (node.nano_cpus) take(*node.nano_cpus, service.reserved().nano_cpus());
   if (node.memory) take(*node.memory, *service.reserved().memory);
@@ -27,25 +27,23 @@ void take_reserved(DumpedNode& node, const DumpedService& service) {
 
 }  // namespace
 
-std::string stack_with(const Dump& dump, const std::set<std::string>& services) {
+std::string stack_with(const Swarm& dump, const std::set<std::string>& services) {
   std::map<std::string, int> stacks;
-  for (const DumpedService& service : dump.services)
+  for (const RunningService& service : dump.services)
     for (const std::string& stack : stacks_of(service, services)) ++stacks[stack];
   const auto most = std::ranges::max_element(stacks, {}, [](const auto& entry) { return entry.second; });
   if (most == stacks.end()) return "";
   const bool tied = std::ranges::count_if(stacks, [&](const auto& entry) { return entry.second == most->second; }) > 1;
-  return tied && std::ranges::any_of(dump.services, &DumpedService::listed) ? "" : most->first;
+  return tied && std::ranges::any_of(dump.services, &RunningService::listed) ? "" : most->first;
 }
 
-Dump with_free_resources(Dump dump, const std::set<std::string>& replaced) {
-  std::map<std::string_view, DumpedNode*> nodes;
-  for (DumpedNode& node : dump.nodes) nodes.emplace(node.id, &node);
-  std::map<std::string_view, const DumpedService*> staying;
-  for (const DumpedService& service : dump.services)
-    if (!replaced.contains(service.name)) staying.emplace(service.id, &service);
-  for (const DumpedTask& task : dump.tasks)
-    if (task.desired == "running" && nodes.contains(task.node) && staying.contains(task.service))
-      take_reserved(*nodes[task.node], *staying[task.service]);
+Swarm with_free_resources(Swarm dump, const std::set<std::string>& replaced) {
+  std::map<std::string_view, Node*> nodes;
+  for (Node& node : dump.nodes) nodes.emplace(node.id, &node);
+  for (const RunningService& service : dump.services)
+    for (const Task& task : service.tasks)
+      if (task.should_run() && nodes.contains(task.node) && !replaced.contains(service.name))
+        take_reserved(*nodes[task.node], service);
   return dump;
 }
 

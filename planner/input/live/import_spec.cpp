@@ -12,7 +12,6 @@
 
 #include "planner/base/docker/address.hpp"
 #include "planner/base/docker/constraint.hpp"
-#include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/heartbeat.hpp"
 #include "planner/base/docker/image_name.hpp"
 #include "planner/base/docker/names.hpp"
@@ -24,9 +23,10 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/base/toml_text/print_toml.hpp"
 #include "planner/input/layout/place_names.hpp"
-#include "planner/input/live/dump.hpp"
+#include "planner/input/live/imported_settings.hpp"
 #include "planner/input/live/spec_nodes.hpp"
 #include "planner/input/live/spec_places.hpp"
+#include "planner/input/live/swarm.hpp"
 
 namespace planner::live {
 namespace {
@@ -54,13 +54,13 @@ Toml places_comment(const model::Cluster& running) {
   return comment;
 }
 
-bool has_sayable_heartbeat(const Dump& dump) {
+bool has_sayable_heartbeat(const Swarm& dump) {
   constexpr double kShortest = 1, kLongest = 3600;  // that a spec allows
   return !dump.heartbeat_rounded && dump.heartbeat >= kShortest && dump.heartbeat <= kLongest;
 }
 
 /// The pools that `docker swarm init` got, unless a node's address lies in one: a spec refuses these.
-Toml network_of(const Dump& dump, const model::Cluster& running) {
+Toml network_of(const Swarm& dump, const model::Cluster& running) {
   Toml text;
   const bool free = std::ranges::all_of(dump.address_pools, [&](const std::string& pool) {
     const std::optional<docker::Subnet> range = docker::parse_cidr(pool);
@@ -96,9 +96,9 @@ struct SpecServices {
 
 constexpr std::string_view kOfLabels = "node.labels.";
 
-std::string most_common_stack(const Dump& dump) {
+std::string most_common_stack(const Swarm& dump) {
   std::map<std::string, int> stacks;
-  for (const DumpedService& service : dump.services)
+  for (const RunningService& service : dump.services)
     if (layout::is_cluster_name(service.stack)) ++stacks[service.stack];
   if (stacks.empty())  // Docker's tables show no stack, but its name comes first in those of its services.
     for (const ReplicaCount& count : dump.counts)
@@ -125,7 +125,7 @@ bool has_role(const model::Topology& topology, model::Role role) {
 }
 
 /// A constraint on Swarm's role becomes `on`. Without one, the service may run on every role that there is.
-void add_placement(const DumpedService& service, const model::Topology& topology, Entries& entries) {
+void add_placement(const RunningService& service, const model::Topology& topology, Entries& entries) {
   std::vector<std::string> on, where;
   const bool managers = has_role(topology, model::Role::manager), workers = has_role(topology, model::Role::worker);
   const bool balancers = has_role(topology, model::Role::loadbalancer);
@@ -159,24 +159,6 @@ void add_scale(const model::Service& service, Entries& entries) {
   if (service.max_per_node) entries.emplace_back("max_per_node", Toml("{}", *service.max_per_node));
 }
 
-void add_ports(const model::Service& service, Entries& entries) {
-  Toml list;
-  for (const model::PortMapping& port : service.ports) {
-    if (port.mode == "ingress" && port.published) {
-      list += Toml::of(fmt::format("{}:{}{}", *port.published, *port.target,
-                                   port.protocol == "tcp" ? "" : "/" + *port.protocol)) +
-              ", ";
-      continue;
-    }
-    Entries fields{{"target", Toml("{}", *port.target)}};
-    if (port.published) fields.emplace_back("published", Toml("{}", *port.published));
-    if (port.protocol != "tcp") fields.emplace_back("protocol", Toml::of(*port.protocol));
-    if (port.mode != "ingress") fields.emplace_back("mode", Toml::of(*port.mode));
-    list += inline_table(fields) + ", ";
-  }
-  if (!list.empty()) entries.emplace_back("ports", "[" + list + "]");
-}
-
 void add_reservations(const model::Service& service, Entries& entries) {
   Entries fields;
   if (service.reserve->cpus) fields.emplace_back("cpus", Toml("{}", *service.reserve->cpus));
@@ -187,38 +169,8 @@ void add_reservations(const model::Service& service, Entries& entries) {
   if (!fields.empty()) entries.emplace_back("reserve", inline_table(fields));
 }
 
-void add_policies(const model::Service& service, Entries& entries) {
-  Entries restart, update;
-  if (service.restart->condition && service.restart->condition != "any")
-    restart.emplace_back("condition", Toml::of(*service.restart->condition));
-  if (service.restart->max_attempts) restart.emplace_back("max_attempts", Toml("{}", *service.restart->max_attempts));
-  if (const std::optional<double> delay = docker::parse_docker_duration(*service.restart->delay);
-      delay && *delay != docker::kRestartDelay)
-    restart.emplace_back("delay", Toml::of(*service.restart->delay));
-  if (service.update->parallelism && *service.update->parallelism != 1)
-    update.emplace_back("parallelism", Toml("{}", *service.update->parallelism));
-  if (service.update->order == "start-first") update.emplace_back("order", Toml::of(*service.update->order));
-  if (!restart.empty()) entries.emplace_back("restart", inline_table(restart));
-  if (!update.empty()) entries.emplace_back("update", inline_table(update));
-}
-
-/// Only what decides how soon a new task gets requests. The test is a command, and may have a password.
-void add_check_times(const model::Service& service, Entries& entries) {
-  if (!service.healthcheck) return;
-  const model::Healthcheck& check = *service.healthcheck;
-  if (!check.test.empty() && check.test.front() == "NONE") return;
-  const yaml::YamlValue* other_keys = service.other_keys.get("healthcheck");
-  const yaml::YamlValue* early = other_keys == nullptr ? nullptr : other_keys->get("start_interval");
-  std::string interval = check.interval ? *check.interval : fmt::format("{:g}s", docker::kCheckInterval);
-  if (early != nullptr && docker::parse_docker_duration(early->text) > docker::parse_docker_duration(interval))
-    interval = early->text;  // a spec has no start_interval, so it gets the longer one and no start period
-  Entries fields{{"interval", Toml::of(interval)}};
-  if (check.start_period && early == nullptr) fields.emplace_back("start_period", Toml::of(*check.start_period));
-  entries.emplace_back("healthcheck", inline_table(fields));
-}
-
 /// `running` is made of the dump. Services of `stack` lose its name in front.
-SpecServices spec_services(const Dump& dump, const model::Cluster& running) {
+SpecServices spec_services(const Swarm& dump, const model::Cluster& running) {
   SpecServices result;
   result.stack = most_common_stack(dump);
   std::set<std::string> names;
@@ -248,22 +200,21 @@ SpecServices spec_services(const Dump& dump, const model::Cluster& running) {
       if (each.starts_with("node.id") || each.starts_with("engine.labels."))
         result.left_out.push_back(fmt::format("which nodes meet {} of {}: the spec counts all, so use a node label",
                                               text::shortened(each), service.name));
-    if (dump.services[i].limits_swap) result.left_out.push_back("the swap limit or swappiness of " + service.name);
+
     Entries entries{{"image", Toml::of(written_image(*service.image))}};
     add_scale(service, entries);
     add_placement(dump.services[i], running.topology, entries);
     add_reservations(service, entries);
-    add_ports(service, entries);
-    add_policies(service, entries);
-    add_check_times(service, entries);
-    if (docker::parse_docker_duration(*service.stop_grace_period) > docker::kStopGracePeriod)
-      entries.emplace_back("stop_grace_period", Toml::of(*service.stop_grace_period));
+    const ImportedSettings settings = imported_settings(dump.services[i]);
+    entries.insert(entries.end(), settings.entries.begin(), settings.entries.end());
     if (const std::string data(service.label(model::kDataLabel)); std::ranges::count(model::kDataValues, data) > 0)
       entries.emplace_back("data", Toml::of(data));
     if (const std::string_view optional = service.label(model::kOptionalLabel);
         optional == "true" || optional == "false")
       entries.emplace_back("optional", optional == "true" ? Toml("true") : Toml("false"));
     result.text += Toml("\n[services.{}]\n{}", toml_text::toml_key(name), lines_of(entries));
+    if (!settings.left_out.empty())
+      result.text += toml_comment(fmt::format("Not imported: {}", fmt::join(settings.left_out, ", ")));
     result.names.emplace(service.name, name);
   }
   return result;
@@ -311,7 +262,7 @@ NodeWriter writer_of(const model::Cluster& running) {
 }
 
 /// The text begins with keys of [cluster].
-Toml settings_and_places(const Dump& dump, const model::Cluster& running, const NodeWriter& nodes) {
+Toml settings_and_places(const Swarm& dump, const model::Cluster& running, const NodeWriter& nodes) {
   Toml text;
   if (!nodes.engine().empty()) text += Toml("engine = {}  # the lowest here\n", nodes.engine());
   if (running.autolock) text += "autolock = true\n";
@@ -322,7 +273,7 @@ Toml settings_and_places(const Dump& dump, const model::Cluster& running, const 
   return text;
 }
 
-std::vector<std::string> left_out_of_layout(const Dump& dump, const NodeWriter& nodes) {
+std::vector<std::string> left_out_of_layout(const Swarm& dump, const NodeWriter& nodes) {
   std::vector<std::string> left_out = nodes.left_out();
   if (!has_sayable_heartbeat(dump))
     left_out.emplace_back(
@@ -332,7 +283,7 @@ std::vector<std::string> left_out_of_layout(const Dump& dump, const NodeWriter& 
 
 }  // namespace
 
-Toml import_spec(const Dump& dump, const model::Cluster& running) {
+Toml import_spec(const Swarm& dump, const model::Cluster& running) {
   const NodeWriter nodes = writer_of(running);
   SpecServices services = spec_services(dump, running);
   add_quorums(running, services);
@@ -355,7 +306,7 @@ Toml import_spec(const Dump& dump, const model::Cluster& running) {
   return text + left_out_comment(left_out);
 }
 
-Toml import_layout(const Dump& dump, const model::Cluster& running) {
+Toml import_layout(const Swarm& dump, const model::Cluster& running) {
   const NodeWriter nodes = writer_of(running);
   Toml text;
   if (!dump.swarm_id.empty()) text += Toml("swarm_id = {}  # the scripts refuse any other Swarm\n", dump.swarm_id);

@@ -98,6 +98,7 @@ struct Events {
   bool end() {
     JsonValue value = std::move(open.back());
     open.pop_back();
+    value.source = text.substr(value.span.at, offset() - value.span.at);
     return (open.empty() && value.kind == JsonValue::Kind::list) || add(std::move(value));
   }
 

@@ -37,6 +37,7 @@ struct JsonValue {
   std::vector<JsonValue> items{};     // of a list
   std::vector<JsonMember> members{};  // of an object, in the order of the text
   Span span{};                        // of a text; of a list or an object its opening bracket
+  std::string_view source{};          // all of a list or an object, within the text that was read
 
   bool is_object() const { return kind == Kind::object; }
   bool has(std::string_view key) const;

@@ -20,18 +20,18 @@ namespace {
 
 constexpr std::string_view kWithoutPlace = "unplaced";
 
-model::Availability availability_of(const DumpedNode& node) {
+model::Availability availability_of(const Node& node) {
   return node.availability == "drain"   ? model::Availability::drain
          : node.availability == "pause" ? model::Availability::pause
                                         : model::Availability::active;
 }
 
-model::Role role_of(const DumpedNode& node) {
+model::Role role_of(const Node& node) {
   if (node.manager) return model::Role::manager;
   return label_of(node, "role") == "loadbalancer" ? model::Role::loadbalancer : model::Role::worker;
 }
 
-model::Pool make_pool(const DumpedNode& node) {
+model::Pool make_pool(const Node& node) {
   model::Pool pool;
   pool.role = role_of(node);
   pool.availability = availability_of(node);
@@ -40,7 +40,7 @@ model::Pool make_pool(const DumpedNode& node) {
   pool.arch = node.arch;
   if (!node.os.empty()) pool.os = node.os;
   pool.generic = node.generic;
-  for (const DumpedLabel& label : node.labels) pool.labels.emplace_back(label.key, label.value);
+  for (const Label& label : node.labels) pool.labels.emplace_back(label.key, label.value);
   std::ranges::sort(pool.labels);
   pool.engine = node.engine;
   pool.engine_labels = node.engine_labels;
@@ -59,23 +59,23 @@ bool alike(const model::Pool& a, const model::Pool& b) {
 
 class Builder {
  public:
-  Builder(const Dump& dump, const Places& places) : dump_(dump), places_(places), names_(node_names(dump)) {
+  Builder(const Swarm& dump, const Places& places) : dump_(dump), places_(places), names_(node_names(dump)) {
     count_parents();
   }
   model::Topology build();
 
  private:
-  using Nodes = std::span<const std::size_t>;  // of the dump, sorted by location
+  using Numbers = std::span<const std::size_t>;  // of the dump, sorted by location
 
   void count_parents();
   const Location& location(std::size_t node) const { return places_.locations[node]; }
   std::string unique_id(const std::string& name, const std::string& around);
-  void add_places(Nodes nodes, std::size_t level, std::optional<model::PlaceIndex> parent);
-  void add_place(Nodes nodes, std::size_t level, std::optional<model::PlaceIndex> parent, const std::string& name);
-  void add_nodes(Nodes nodes, model::PlaceIndex place);
+  void add_places(Numbers nodes, std::size_t level, std::optional<model::PlaceIndex> parent);
+  void add_place(Numbers nodes, std::size_t level, std::optional<model::PlaceIndex> parent, const std::string& name);
+  void add_nodes(Numbers nodes, model::PlaceIndex place);
   void add_levels();
 
-  const Dump& dump_;
+  const Swarm& dump_;
   const Places& places_;
   std::vector<std::string> names_;
   std::map<std::pair<std::size_t, std::string>, std::set<Location>> around_;  // level and name → the places around it
@@ -102,7 +102,7 @@ std::string Builder::unique_id(const std::string& name, const std::string& aroun
   return id;
 }
 
-void Builder::add_place(Nodes nodes, std::size_t level, std::optional<model::PlaceIndex> parent,
+void Builder::add_place(Numbers nodes, std::size_t level, std::optional<model::PlaceIndex> parent,
                         const std::string& name) {
   const std::string shown = text::visible_text(name), around = parent ? topology_.places[*parent].id : "";
   const bool several = around_[{level, name}].size() > 1;
@@ -122,13 +122,13 @@ void Builder::add_place(Nodes nodes, std::size_t level, std::optional<model::Pla
 }
 
 /// Nodes that have no name at this level are in `parent` itself, or in a place further inside.
-void Builder::add_places(Nodes nodes, std::size_t level, std::optional<model::PlaceIndex> parent) {
+void Builder::add_places(Numbers nodes, std::size_t level, std::optional<model::PlaceIndex> parent) {
   if (nodes.empty()) return;
   if (level == kPlaceLevels.size()) return add_nodes(nodes, *parent);
   while (!nodes.empty()) {
     const std::string& name = location(nodes.front())[level];
     const auto end = std::ranges::find_if(nodes, [&](std::size_t node) { return location(node)[level] != name; });
-    const Nodes here = nodes.first(static_cast<std::size_t>(end - nodes.begin()));
+    const Numbers here = nodes.first(static_cast<std::size_t>(end - nodes.begin()));
     if (name.empty())
       add_places(here, level + 1, parent);
     else
@@ -137,9 +137,9 @@ void Builder::add_places(Nodes nodes, std::size_t level, std::optional<model::Pl
   }
 }
 
-void Builder::add_nodes(Nodes nodes, model::PlaceIndex place) {
+void Builder::add_nodes(Numbers nodes, model::PlaceIndex place) {
   for (const std::size_t number : nodes) {
-    const DumpedNode& node = dump_.nodes[number];
+    const Node& node = dump_.nodes[number];
     model::Pool pool = make_pool(node);
     pool.place = place;
     pool.first_node = topology_.nodes.next();
@@ -172,7 +172,7 @@ model::Topology Builder::build() {
         location(node), role_of(dump_.nodes[node]), names_[node], node);
   });
   const auto placed = std::ranges::find_if(order, [&](std::size_t node) { return location(node) != Location(); });
-  const Nodes nodes(order), unplaced = nodes.first(static_cast<std::size_t>(placed - order.begin()));
+  const Numbers nodes(order), unplaced = nodes.first(static_cast<std::size_t>(placed - order.begin()));
   add_places(nodes.subspan(unplaced.size()), 0, std::nullopt);
   if (!unplaced.empty()) {  // the last place, so that every other one has the index of its failure domain
     model::Place place;
@@ -192,30 +192,27 @@ model::Topology Builder::build() {
 }
 
 /// Tasks that should run, on the nodes of the layout. Of the dump's nodes only the ids are known to tasks.
-std::vector<model::RunningTask> running_tasks(const Dump& dump, const std::vector<std::string>& names,
+std::vector<model::RunningTask> running_tasks(const Swarm& dump, const std::vector<std::string>& names,
                                               const model::Topology& topology) {
-  std::map<std::string_view, std::size_t> services;
-  for (std::size_t i = 0; i < dump.services.size(); ++i) services.emplace(dump.services[i].id, i);
   std::map<std::string_view, model::NodeIndex> by_name, by_id;
   for (const model::NodeIndex node : topology.nodes.indices()) by_name.emplace(topology.nodes[node].id, node);
   for (std::size_t i = 0; i < dump.nodes.size(); ++i) by_id.emplace(dump.nodes[i].id, by_name.at(names[i]));
-  std::map<const DumpedTask*, int> restarts;
-  for (const auto& [id, slots] : slots_by_service(dump))
-    for (const Slot& slot : slots) restarts[slot.front()] = restarts_used(dump.services[services.at(id)], slot);
   std::vector<model::RunningTask> tasks;
-  for (const DumpedTask& task : dump.tasks) {
-    const auto service = services.find(task.service);
-    const auto node = by_id.find(task.node);
-    const auto used = restarts.find(&task);
-    if (task.desired == "running" && service != services.end() && node != by_id.end())
-      tasks.push_back({service->second, node->second, used == restarts.end() ? 0 : used->second});
+  for (std::size_t i = 0; i < dump.services.size(); ++i) {
+    const RunningService& service = dump.services[i];
+    std::map<const Task*, int> restarts;
+    if (may_be_given_up(service))
+      for (const Slot& slot : slots_of(service)) restarts[slot.front()] = restarts_used(service, slot);
+    for (const Task& task : service.tasks)
+      if (const auto node = by_id.find(task.node); task.should_run() && node != by_id.end())
+        tasks.push_back({i, node->second, restarts.contains(&task) ? restarts[&task] : 0});
   }
   return tasks;
 }
 
 /// Swarm gives its ingress network a subnet of the size that all networks get.
-std::optional<int> mask_of_ingress(const Dump& dump) {
-  const auto ingress = std::ranges::find(dump.networks, true, &DumpedNetwork::ingress);
+std::optional<int> mask_of_ingress(const Swarm& dump) {
+  const auto ingress = std::ranges::find(dump.networks, true, &Network::ingress);
   if (ingress == dump.networks.end() || ingress->subnets.empty()) return {};
   const std::optional<docker::Subnet> subnet = docker::parse_cidr(ingress->subnets.front());
   return subnet ? std::optional(subnet->bits) : std::nullopt;
@@ -223,11 +220,11 @@ std::optional<int> mask_of_ingress(const Dump& dump) {
 
 }  // namespace
 
-std::vector<std::string> node_names(const Dump& dump) {
+std::vector<std::string> node_names(const Swarm& dump) {
   std::map<std::string_view, int> uses;
-  for (const DumpedNode& node : dump.nodes) ++uses[node.hostname];
+  for (const Node& node : dump.nodes) ++uses[node.hostname];
   std::vector<std::string> names;
-  for (const DumpedNode& node : dump.nodes) {
+  for (const Node& node : dump.nodes) {
     const bool fit = uses[node.hostname] == 1 && layout::is_host_name(node.hostname);
     names.push_back(fit                             ? node.hostname
                     : layout::is_host_name(node.id) ? node.id
@@ -236,20 +233,20 @@ std::vector<std::string> node_names(const Dump& dump) {
   return names;
 }
 
-std::string leader_of(const Dump& dump) {
+std::string leader_of(const Swarm& dump) {
   const auto leader =
-      std::ranges::find_if(dump.nodes, [](const DumpedNode& node) { return node.manager && node.manager->leader; });
+      std::ranges::find_if(dump.nodes, [](const Node& node) { return node.manager && node.manager->leader; });
   return leader == dump.nodes.end() ? "" : node_names(dump)[static_cast<std::size_t>(leader - dump.nodes.begin())];
 }
 
-bool nothing_runs(const Dump& dump) {
-  return shows_tasks(dump) && std::ranges::none_of(dump.tasks, [&](const DumpedTask& task) {
-           const auto node = std::ranges::find(dump.nodes, task.node, &DumpedNode::id);
-           return task.desired == "running" && node != dump.nodes.end() && !is_down(*node);
+bool nothing_runs(const Swarm& dump) {
+  return shows_tasks(dump) && std::ranges::none_of(all_tasks(dump), [&](const Task* task) {
+           const Node* node = dump.find_node(task->node);
+           return task->should_run() && node != nullptr && !is_down(*node);
          });
 }
 
-model::Cluster make_cluster(const Dump& dump, const Places& places) {
+model::Cluster make_cluster(const Swarm& dump, const Places& places) {
   model::Cluster cluster;
   cluster.name = layout::name_from_file(dump.file);
   cluster.topology = Builder(dump, places).build();

@@ -14,10 +14,10 @@ constexpr std::string_view kNodeLabels = "node.labels.";
 constexpr std::string_view kNoNetwork = "none";  // Docker's own name for it
 
 /// Without networks of which the dump has no subnet: Swarm assigns addresses only in overlay networks.
-std::vector<model::Attachment> network_names(const Dump& dump, const std::vector<model::Attachment>& ids) {
+std::vector<model::Attachment> network_names(const Swarm& dump, const std::vector<model::Attachment>& ids) {
   std::vector<model::Attachment> names;
   for (const model::Attachment& id : ids) {
-    const auto found = std::ranges::find(dump.networks, *id.name, &DumpedNetwork::id);
+    const auto found = std::ranges::find(dump.networks, *id.name, &Network::id);
     if (found != dump.networks.end() && !found->subnets.empty()) names.push_back({found->name});
   }
   if (names.empty()) names.push_back({std::string(kNoNetwork)});
@@ -26,7 +26,7 @@ std::vector<model::Attachment> network_names(const Dump& dump, const std::vector
 
 }  // namespace
 
-std::string by_host_name(const std::string& text, const Dump& dump, const std::vector<std::string>& names) {
+std::string by_host_name(const std::string& text, const Swarm& dump, const std::vector<std::string>& names) {
   const std::optional<docker::Constraint> constraint = docker::parse_constraint(text);
   if (!constraint || !text::same_word(constraint->key, "node.id")) return text;
   std::string name = constraint->value;
@@ -37,8 +37,8 @@ std::string by_host_name(const std::string& text, const Dump& dump, const std::v
 
 namespace {
 
-/// Takes what decides where and how soon tasks run, and what data they hold. Only `drift` reads the other settings.
-model::Service service_of(const Dump& dump, const DumpedService& dumped, const std::vector<std::string>& names) {
+/// Takes what decides where and how soon tasks run, and what data they hold.
+model::Service service_of(const Swarm& dump, const RunningService& dumped, const std::vector<std::string>& names) {
   model::Service service{.name = dumped.name,
                          .where = dumped.where,
                          .image = dumped.image,
@@ -66,17 +66,12 @@ model::Service service_of(const Dump& dump, const DumpedService& dumped, const s
     service.env.back().value.withheld = !value.is_given();
   }
   service.working_dir = dumped.working_dir;
-  for (const char* key : {"hostname", "healthcheck"}) {
-    const yaml::YamlValue* value = dumped.other_keys.get(key);
-    if (value == nullptr) continue;
-    if (!service.other_keys.is_mapping()) service.other_keys = yaml::new_mapping();
-    yaml::add(service.other_keys, key, *value);
-  }
+  if (!dumped.other_keys.entries.empty()) service.other_keys = dumped.other_keys;
   for (const model::Text& text : dumped.constraints) service.constraints.emplace_back(by_host_name(*text, dump, names));
   for (const model::Text& preference : dumped.preferences)
     if (preference->starts_with(kNodeLabels)) service.preferences.push_back(preference);
   service.spread_written = !service.preferences.empty();
-  for (const DumpedPlatform& platform : dumped.platforms)
+  for (const docker::Platform& platform : dumped.platforms)
     if (!platform.arch.empty()) service.arch.push_back(platform.arch);
   if (!dumped.is_job()) service.update = dumped.update;
   return service;
@@ -84,17 +79,17 @@ model::Service service_of(const Dump& dump, const DumpedService& dumped, const s
 
 }  // namespace
 
-std::vector<model::Service> services_of(const Dump& dump, const std::vector<std::string>& names) {
+std::vector<model::Service> services_of(const Swarm& dump, const std::vector<std::string>& names) {
   std::vector<model::Service> services;
   services.reserve(dump.services.size());
-  for (const DumpedService& dumped : dump.services) services.push_back(service_of(dump, dumped, names));
+  for (const RunningService& dumped : dump.services) services.push_back(service_of(dump, dumped, names));
   return services;
 }
 
-std::vector<yaml::YamlField> networks_of(const Dump& dump) {
+std::vector<yaml::YamlField> networks_of(const Swarm& dump) {
   yaml::YamlValue networks = yaml::new_mapping();
   yaml::add(yaml::add(networks, kNoNetwork, yaml::new_mapping()), "external", yaml::new_flag(true));
-  for (const DumpedNetwork& network : dump.networks) {
+  for (const Network& network : dump.networks) {
     if (network.subnets.empty()) continue;
     yaml::YamlValue config = yaml::new_sequence();
     for (const std::string& subnet : network.subnets) {

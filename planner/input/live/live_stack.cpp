@@ -1,5 +1,5 @@
-// The way back of what docker/cli does in cli/compose/convert: each setting of a service becomes the key that it came
-// from. Texts may hold dollar signs, which the format doubles.
+// stack_form_of gives each service its keys. This file adds what needs the rest of the Swarm: the keys and definitions
+// of networks, volumes, secrets and configs, and variables for the values that a snapshot lacks.
 #include "planner/input/live/live_stack.hpp"
 
 #include <fmt/format.h>
@@ -7,33 +7,61 @@
 #include <algorithm>
 #include <map>
 #include <nlohmann/json.hpp>
-#include <optional>
 #include <set>
 
+#include "planner/base/docker/compose_keys.hpp"
+#include "planner/base/docker/image_name.hpp"
 #include "planner/base/docker/passwords.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
-#include "planner/input/live/json_values.hpp"
-#include "planner/input/live/stack_values.hpp"
+#include "planner/input/live/stack_form.hpp"
 
 namespace planner::live {
 namespace {
 
-constexpr const char* kNamespaceLabel = "com.docker.stack.namespace";
-constexpr const char* kImageLabel = "com.docker.stack.image";  // the image as it was written
+using Definitions = std::map<std::string, yaml::YamlValue>;  // by key
+
+yaml::YamlValue external(const std::string& name) {
+  yaml::YamlValue value = yaml::new_mapping();
+  yaml::add(value, "external", yaml::new_flag(true));
+  yaml::add(value, "name", literal(name));
+  return value;
+}
+
+/// Returns the text under the key as the Swarm has it.
+std::string text_under(const yaml::YamlValue& map, std::string_view key) {
+  const yaml::YamlValue* value = map.get(key);
+  return value == nullptr ? "" : docker::literal_of(value->text);
+}
+
+/// A snapshot has only the names of the options of drivers, and of a list only the entries that are no secret.
+bool lacks_a_value(const Spec& options) {
+  return std::any_of(options.begin(), options.end(),
+                     [](const Spec& value) { return value == "" || text_at(value, "").ends_with(",omitted="); });
+}
+
+/// Returns the minor number of the oldest format that has all keys.
+int format_needed(const yaml::YamlValue& value, const docker::KeyBranch* branch) {
+  if (branch == nullptr) return 0;
+  int format = branch->key == nullptr ? 0 : branch->key->since;
+  for (const yaml::YamlField& entry : value.entries)
+    format = std::max(format, format_needed(entry.value, branch->entry(entry.key)));
+  for (const yaml::YamlValue& item : value.items) format = std::max(format, format_needed(item, branch->items()));
+  return format;
+}
 
 class StackWriter {
  public:
-  StackWriter(const DumpJson& dump, const std::string& stack) : dump_(dump), stack_(stack) {}
+  StackWriter(const Swarm& swarm, const std::string& stack) : swarm_(swarm), stack_(stack) {}
 
   LiveStack write();
 
  private:
-  bool is_ours(const DumpJson& labels) const { return text_at(labels, {kNamespaceLabel}) == stack_; }
-
+  bool is_snapshot() const { return swarm_.api_version.empty(); }
+  bool is_ours(const Spec& labels) const { return at(labels, SpecPath{std::string(model::kStackLabel)}) == stack_; }
   /// "shop_data" → "data" for what the stack made.
   std::string short_name(const std::string& name) const {
     return name.starts_with(stack_ + "_") ? name.substr(stack_.size() + 1) : name;
@@ -42,51 +70,28 @@ class StackWriter {
     if (std::ranges::find(result_.missing, sentence) == result_.missing.end())
       result_.missing.push_back(std::move(sentence));
   }
-  static yaml::YamlValue external(const std::string& name) {
-    yaml::YamlValue value = yaml::new_mapping();
-    yaml::add(value, "external", yaml::new_flag(true));
-    yaml::add(value, "name", literal(name));
-    return value;
-  }
 
-  void collect_networks();
-  yaml::YamlValue service(const DumpJson& service, const std::string& name);
-  void add_process(yaml::YamlValue& map, const DumpJson& container, const std::string& name);
-  yaml::YamlValue environment(const DumpJson& list, const std::string& name);
+  yaml::YamlValue service(const RunningService& running);
+  void ask_for_variables(yaml::YamlValue& environment, const std::string& key);
   std::string required_variable(const std::string& words);
   void ask_for_passwords(yaml::YamlValue& value, const std::string& path);
-  yaml::YamlValue mounts(const DumpJson& list, const std::string& name);
-  yaml::YamlValue grants(const DumpJson& list, const char* name_key, std::map<std::string, yaml::YamlValue>& objects);
-  yaml::YamlValue networks(const DumpJson& list, const std::string& name);
-  yaml::YamlValue deploy(const DumpJson& spec);
-  void add_volume(const DumpJson& mount, const std::string& key);
+  void name_mounts(yaml::YamlValue& written, const Spec& mounts, const std::string& key);
+  yaml::YamlValue volume_definition(const Spec& mount, const std::string& key);
+  yaml::YamlValue networks_by_key(yaml::YamlValue attachments, const std::string& key);
+  yaml::YamlValue network_definition(const Network& network, const std::string& key);
 
-  const DumpJson& dump_;
+  const Swarm& swarm_;
   const std::string& stack_;
-  std::map<std::string, const DumpJson*> network_ids_;
-  std::map<std::string, yaml::YamlValue> networks_, volumes_, secrets_, configs_;  // by key
-  std::map<std::string, int> masks_;                                               // their number by path
+  Definitions networks_, volumes_, secrets_, configs_;
+  std::map<std::string, int> masks_;  // their number by path
   LiveStack result_;
 };
 
-void StackWriter::collect_networks() {
-  for (const DumpJson& object : dump_)
-    if (object.contains("IPAM")) network_ids_[text_at(object, {"Id"}) + text_at(object, {"ID"})] = &object;
-}
-
 /// A variable without a value is one that the snapshot left out.
-yaml::YamlValue StackWriter::environment(const DumpJson& list, const std::string& name) {
-  yaml::YamlValue result = yaml::new_sequence();
-  if (!list.is_array()) return result;
-  for (const DumpJson& item : list) {
-    const std::string text = item.is_string() ? item.get<std::string>() : "";
-    if (text.find('=') != std::string::npos) {
-      result.items.push_back(literal(text));
-      continue;
-    }
-    result.items.push_back(yaml::new_text(docker::escape_dollars(text) + "=" + required_variable(name + "_" + text)));
-  }
-  return result;
+void StackWriter::ask_for_variables(yaml::YamlValue& environment, const std::string& key) {
+  for (yaml::YamlValue& entry : environment.items)
+    if (entry.text.find('=') == std::string::npos)
+      entry.text += "=" + required_variable(key + "_" + docker::literal_of(entry.text));
 }
 
 std::string StackWriter::required_variable(const std::string& words) {
@@ -114,302 +119,117 @@ void StackWriter::ask_for_passwords(yaml::YamlValue& value, const std::string& p
   value.text.replace(at, is_last ? docker::kMask.size() : std::string::npos, variable);
 }
 
-void StackWriter::add_volume(const DumpJson& mount, const std::string& key) {
-  const std::string name = text_at(mount, {"Source"});
-  const DumpJson& options = value_at(mount, {"VolumeOptions"});
-  if (!is_ours(value_at(options, {"Labels"}))) {
-    volumes_.emplace(key, external(name));
-    return;
-  }
+yaml::YamlValue StackWriter::volume_definition(const Spec& mount, const std::string& key) {
+  const std::string name = text_at(mount, "Source");
+  const Spec& options = at(mount, "VolumeOptions");
+  if (!is_ours(at(options, "Labels"))) return external(name);
   yaml::YamlValue value = yaml::new_mapping();
   if (name != stack_ + "_" + key) yaml::add(value, "name", literal(name));
-  add_text(value, "driver", text_at(options, {"DriverConfig", "Name"}));
-  yaml::YamlValue driver = yaml::new_mapping();
-  if (const DumpJson& given = value_at(options, {"DriverConfig", "Options"}); given.is_object())
-    for (const auto& [option, setting] : given.items()) {
-      yaml::add(driver, option, literal(setting.is_string() ? setting.get<std::string>() : ""));
-      if (setting == "" || (setting.is_string() && setting.get<std::string>().ends_with(",omitted=")))
-        miss(fmt::format("Options of the driver of volume {}: a snapshot has their names alone.", key));
-    }
-  yaml::add_if_any(value, "driver_opts", std::move(driver));
-  yaml::add_if_any(value, "labels", labels_in(value_at(options, {"Labels"})));
-  volumes_.emplace(key, std::move(value));
+  add_text(value, "driver", text_at(options, "DriverConfig/Name"));
+  yaml::add_if_any(value, "driver_opts", written_as(Form::options, at(options, "DriverConfig/Options")));
+  yaml::add_if_any(value, "labels", written_as(Form::pairs, at(options, "Labels")));
+  if (is_snapshot() && lacks_a_value(at(options, "DriverConfig/Options")))
+    miss(fmt::format("Options of the driver of volume {}: a snapshot has their names alone.", key));
+  return value;
 }
 
-yaml::YamlValue StackWriter::mounts(const DumpJson& list, const std::string& name) {
-  yaml::YamlValue result = yaml::new_sequence();
-  if (!list.is_array()) return result;
-  for (const DumpJson& mount : list) {
-    const std::string type = text_at(mount, {"Type"}), source = text_at(mount, {"Source"});
-    yaml::YamlValue item = yaml::new_mapping();
-    add_text(item, "type", type);
-    const std::string key = type == "volume" ? short_name(source) : source;
-    add_text(item, "source", key);
-    add_text(item, "target", text_at(mount, {"Target"}));
-    if (flag_at(mount, {"ReadOnly"})) yaml::add(item, "read_only", yaml::new_flag(true));
-    yaml::YamlValue bind = yaml::new_mapping(), volume = yaml::new_mapping(), memory = yaml::new_mapping();
-    add_text(bind, "propagation", text_at(mount, {"BindOptions", "Propagation"}));
-    if (flag_at(mount, {"VolumeOptions", "NoCopy"})) yaml::add(volume, "nocopy", yaml::new_flag(true));
-    add_integer(memory, "size", value_at(mount, {"TmpfsOptions", "SizeBytes"}));
-    yaml::add_if_any(item, "bind", std::move(bind));
-    yaml::add_if_any(item, "volume", std::move(volume));
-    yaml::add_if_any(item, "tmpfs", std::move(memory));
-    if (type == "volume" && !source.empty()) add_volume(mount, key);
+void StackWriter::name_mounts(yaml::YamlValue& written, const Spec& mounts, const std::string& key) {
+  for (std::size_t i = 0; i < std::min(written.items.size(), mounts.size()); ++i) {
+    const std::string type = text_at(mounts[i], "Type"), source = short_name(text_at(mounts[i], "Source"));
     if (type == "volume") miss("What is in the volumes: it stays on the nodes where it is.");
     if (type != "volume" && type != "bind" && type != "tmpfs")
-      miss(fmt::format("{}: a mount of type {}, for which see its documentation.", name, type));
-    result.items.push_back(std::move(item));
+      miss(fmt::format("{}: a mount of type {}, for which see its documentation.", key, type));
+    if (type != "volume" || source.empty()) continue;
+    yaml::set(written.items[i], "source", literal(source));
+    volumes_.emplace(source, volume_definition(mounts[i], source));
   }
-  return result;
 }
 
-/// Secrets and configs. `name_key`: SecretName or ConfigName.
-yaml::YamlValue StackWriter::grants(const DumpJson& list, const char* name_key,
-                                    std::map<std::string, yaml::YamlValue>& objects) {
-  yaml::YamlValue result = yaml::new_sequence();
-  if (!list.is_array()) return result;
-  for (const DumpJson& grant : list) {
-    const std::string name = text_at(grant, {name_key});
-    if (!value_at(grant, {"File"}).is_object()) continue;
-    yaml::YamlValue item = yaml::new_mapping();
+/// A config without a file has the account of a Windows service, which the list of unknown fields names.
+void name_grants(yaml::YamlValue& grants, Definitions& objects) {
+  std::erase_if(grants.items, [](const yaml::YamlValue& grant) { return grant.get("target") == nullptr; });
+  for (yaml::YamlValue& grant : grants.items) {
+    const std::string name = text_under(grant, "source");
     const std::size_t mask = name.find(docker::kMask);  // It stands for the digest after a dash.
     const std::string key = mask == std::string::npos ? name : name.substr(0, mask - 1);
-    yaml::add(item, "source", literal(key));
-    add_text(item, "target", text_at(grant, {"File", "Name"}));
-    add_text(item, "uid", text_at(grant, {"File", "UID"}));
-    add_text(item, "gid", text_at(grant, {"File", "GID"}));
-    add_integer(item, "mode", value_at(grant, {"File", "Mode"}));
-    result.items.push_back(std::move(item));
+    yaml::set(grant, "source", literal(key));
     objects.emplace(key, external(name));
   }
-  return result;
 }
 
-yaml::YamlValue StackWriter::networks(const DumpJson& list, const std::string& name) {
-  yaml::YamlValue result = yaml::new_mapping();
-  if (!list.is_array()) return result;
-  for (const DumpJson& attachment : list) {
-    const auto found = network_ids_.find(text_at(attachment, {"Target"}));
-    if (found == network_ids_.end()) {
-      miss(fmt::format("{}: a network that the snapshot does not have.", name));
+yaml::YamlValue StackWriter::network_definition(const Network& network, const std::string& key) {
+  const Spec& json = *network.json;
+  if (!is_ours(at(json, "Labels"))) return external(network.name);
+  yaml::YamlValue value = yaml::new_mapping();
+  if (network.name != stack_ + "_" + key) yaml::add(value, "name", literal(network.name));
+  add_text(value, "driver", text_at(json, "Driver"));
+  if (at(json, "Attachable") == true) yaml::add(value, "attachable", yaml::new_flag(true));
+  if (at(json, "Internal") == true) yaml::add(value, "internal", yaml::new_flag(true));
+  Spec options = at(json, "Options");
+  set_at(options, SpecPath{"com.docker.network.driver.overlay.vxlanid_list"}, nullptr);  // Swarm chooses these.
+  yaml::add_if_any(value, "driver_opts", written_as(Form::options, options));
+  yaml::add_if_any(value, "labels", written_as(Form::pairs, at(json, "Labels")));
+  miss("Whether the subnets of networks were chosen by Swarm: elsewhere they may be others.");
+  return value;
+}
+
+yaml::YamlValue StackWriter::networks_by_key(yaml::YamlValue attachments, const std::string& key) {
+  yaml::YamlValue by_key = yaml::new_mapping();
+  for (yaml::YamlValue& entry : attachments.items) {
+    const auto network = std::ranges::find(swarm_.networks, text_under(entry, "id"), &Network::id);
+    if (network == swarm_.networks.end()) {
+      miss(fmt::format("{}: a network that the snapshot does not have.", key));
       continue;
     }
-    const DumpJson& network = *found->second;
-    const std::string full = text_at(network, {"Name"});
-    const bool ours = is_ours(value_at(network, {"Labels"}));
-    const std::string key = ours ? short_name(full) : full;
-    yaml::YamlValue entry = yaml::new_mapping(), aliases = yaml::new_sequence();
-    for (const yaml::YamlValue& alias : literals(value_at(attachment, {"Aliases"})).items)
-      if (alias.text != name) aliases.items.push_back(alias);  // the client adds the service's own name
-    yaml::add_if_any(entry, "aliases", std::move(aliases));
-    yaml::add(result, key, std::move(entry));
-    if (networks_.contains(key)) continue;
-    if (!ours) {
-      networks_.emplace(key, external(full));
-      continue;
+    yaml::take(entry, "id");
+    if (std::optional<yaml::YamlValue> aliases = yaml::take(entry, "aliases")) {
+      // The client adds the service's own name.
+      std::erase_if(aliases->items, [&](const yaml::YamlValue& alias) { return alias.text == key; });
+      yaml::add_if_any(entry, "aliases", std::move(*aliases));
     }
-    yaml::YamlValue value = yaml::new_mapping(), options = yaml::new_mapping();
-    if (full != stack_ + "_" + key) yaml::add(value, "name", literal(full));
-    add_text(value, "driver", text_at(network, {"Driver"}));
-    if (flag_at(network, {"Attachable"})) yaml::add(value, "attachable", yaml::new_flag(true));
-    if (flag_at(network, {"Internal"})) yaml::add(value, "internal", yaml::new_flag(true));
-    if (const DumpJson& given = value_at(network, {"Options"}); given.is_object())
-      for (const auto& [option, setting] : given.items())
-        if (option != "com.docker.network.driver.overlay.vxlanid_list" && setting.is_string())
-          yaml::add(options, option, literal(setting.get<std::string>()));
-    yaml::add_if_any(value, "driver_opts", std::move(options));
-    yaml::add_if_any(value, "labels", labels_in(value_at(network, {"Labels"})));
-    networks_.emplace(key, std::move(value));
-    miss("Whether the subnets of networks were chosen by Swarm: elsewhere they may be others.");
+    const std::string own = is_ours(at(*network->json, "Labels")) ? short_name(network->name) : network->name;
+    yaml::add(by_key, own, std::move(entry));
+    networks_.emplace(own, network_definition(*network, own));
   }
-  return result;
+  return by_key;
 }
 
-void StackWriter::add_process(yaml::YamlValue& map, const DumpJson& container, const std::string& name) {
-  yaml::add_if_any(map, "entrypoint", literals(value_at(container, {"Command"})));
-  yaml::add_if_any(map, "command", literals(value_at(container, {"Args"})));
-  add_text(map, "hostname", text_at(container, {"Hostname"}));
-  yaml::add_if_any(map, "environment", environment(value_at(container, {"Env"}), name));
-  add_text(map, "working_dir", text_at(container, {"Dir"}));
-  add_text(map, "user", text_at(container, {"User"}));
-  if (flag_at(container, {"TTY"})) yaml::add(map, "tty", yaml::new_flag(true));
-  if (flag_at(container, {"OpenStdin"})) yaml::add(map, "stdin_open", yaml::new_flag(true));
-  if (flag_at(container, {"ReadOnly"})) yaml::add(map, "read_only", yaml::new_flag(true));
-  add_flag(map, "init", value_at(container, {"Init"}));
-  add_text(map, "stop_signal", text_at(container, {"StopSignal"}));
-  add_duration(map, "stop_grace_period", value_at(container, {"StopGracePeriod"}));
-  if (const DumpJson& health = value_at(container, {"Healthcheck"}); health.is_object()) {
-    yaml::YamlValue check = yaml::new_mapping();
-    yaml::add_if_any(check, "test", literals(value_at(health, {"Test"})));
-    add_duration(check, "interval", value_at(health, {"Interval"}));
-    add_duration(check, "timeout", value_at(health, {"Timeout"}));
-    add_duration(check, "start_period", value_at(health, {"StartPeriod"}));
-    add_integer(check, "retries", value_at(health, {"Retries"}));
-    yaml::add_if_any(map, "healthcheck", std::move(check));
-  }
-  yaml::YamlValue hosts = yaml::new_sequence();  // "10.0.0.1 db" → "db:10.0.0.1"
-  if (const DumpJson& list = value_at(container, {"Hosts"}); list.is_array())
-    for (const DumpJson& entry : list)
-      if (const std::string host = entry.is_string() ? entry.get<std::string>() : "";
-          host.find(' ') != std::string::npos)
-        hosts.items.push_back(literal(host.substr(host.find(' ') + 1) + ":" + host.substr(0, host.find(' '))));
-  yaml::add_if_any(map, "extra_hosts", std::move(hosts));
-  yaml::add_if_any(map, "dns", literals(value_at(container, {"DNSConfig", "Nameservers"})));
-  yaml::add_if_any(map, "dns_search", literals(value_at(container, {"DNSConfig", "Search"})));
-  if (says_something(value_at(container, {"DNSConfig", "Options"})))
-    miss(fmt::format("{}: options of DNS, which a stack file cannot say.", name));
-  yaml::add_if_any(map, "cap_add", literals(value_at(container, {"CapabilityAdd"})));
-  yaml::add_if_any(map, "cap_drop", literals(value_at(container, {"CapabilityDrop"})));
-  yaml::add_if_any(map, "sysctls", labels_in(value_at(container, {"Sysctls"})));
-  yaml::YamlValue limits = yaml::new_mapping();
-  if (const DumpJson& list = value_at(container, {"Ulimits"}); list.is_array())
-    for (const DumpJson& limit : list) {
-      yaml::YamlValue range = yaml::new_mapping();
-      add_integer(range, "soft", value_at(limit, {"Soft"}));
-      add_integer(range, "hard", value_at(limit, {"Hard"}));
-      yaml::add(limits, text_at(limit, {"Name"}), std::move(range));
-    }
-  yaml::add_if_any(map, "ulimits", std::move(limits));
-  yaml::add_if_any(map, "labels", labels_in(value_at(container, {"Labels"})));
-  for (const char* key : {"Privileges", "Groups", "OomScoreAdj"})
-    if (says_something(value_at(container, {key})))
-      miss(fmt::format("{}: {}, which a stack file cannot say.", name, key));
-}
-
-yaml::YamlValue policy_in(const DumpJson& policy) {
-  yaml::YamlValue map = yaml::new_mapping();
-  if (!policy.is_object()) return map;
-  add_integer(map, "parallelism", value_at(policy, {"Parallelism"}));
-  add_duration(map, "delay", value_at(policy, {"Delay"}));
-  add_text(map, "failure_action", text_at(policy, {"FailureAction"}));
-  add_duration(map, "monitor", value_at(policy, {"Monitor"}));
-  if (const DumpJson& ratio = value_at(policy, {"MaxFailureRatio"}); ratio.is_number() && ratio != 0)
-    yaml::add(map, "max_failure_ratio", yaml::new_real(ratio.get<double>()));
-  add_text(map, "order", text_at(policy, {"Order"}));
-  return map;
-}
-
-yaml::YamlValue resources_in(const DumpJson& resources) {
-  yaml::YamlValue map = yaml::new_mapping();
-  if (const std::int64_t nano = number_at(resources, {"NanoCPUs"}); nano > 0)
-    yaml::add(map, "cpus", yaml::new_text(cpus_of(nano)));
-  if (const std::int64_t bytes = number_at(resources, {"MemoryBytes"}); bytes > 0)
-    yaml::add(map, "memory", yaml::new_text(fmt::format("{}B", bytes)));
-  if (const std::int64_t pids = number_at(resources, {"Pids"}); pids > 0)
-    yaml::add(map, "pids", yaml::new_integer(pids));
-  yaml::YamlValue generic = yaml::new_sequence();
-  if (const DumpJson& list = value_at(resources, {"GenericResources"}); list.is_array())
-    for (const DumpJson& each : list) {
-      yaml::YamlValue spec = yaml::new_mapping(), entry = yaml::new_mapping();
-      add_text(spec, "kind", text_at(each, {"DiscreteResourceSpec", "Kind"}));
-      add_integer(spec, "value", value_at(each, {"DiscreteResourceSpec", "Value"}));
-      yaml::add(entry, "discrete_resource_spec", std::move(spec));
-      generic.items.push_back(std::move(entry));
-    }
-  yaml::add_if_any(map, "generic_resources", std::move(generic));
-  return map;
-}
-
-yaml::YamlValue StackWriter::deploy(const DumpJson& spec) {
-  yaml::YamlValue map = yaml::new_mapping();
-  const DumpJson& mode = value_at(spec, {"Mode"});
-  const bool job = mode.contains("ReplicatedJob"), global_job = mode.contains("GlobalJob");
-  yaml::add(map, "mode",
-            yaml::new_text(job                       ? "replicated-job"
-                           : global_job              ? "global-job"
-                           : mode.contains("Global") ? "global"
-                                                     : "replicated"));
-  add_integer(map, "replicas", value_at(mode, {"Replicated", "Replicas"}));
-  add_integer(map, "replicas", value_at(mode, {"ReplicatedJob", "MaxConcurrent"}));
-  if (text_at(spec, {"EndpointSpec", "Mode"}) == "dnsrr") yaml::add(map, "endpoint_mode", yaml::new_text("dnsrr"));
-  yaml::add_if_any(map, "labels", labels_in(value_at(spec, {"Labels"})));
-  const DumpJson& task = value_at(spec, {"TaskTemplate"});
-  yaml::YamlValue placement = yaml::new_mapping(), preferences = yaml::new_sequence();
-  yaml::add_if_any(placement, "constraints", literals(value_at(task, {"Placement", "Constraints"})));
-  if (const DumpJson& list = value_at(task, {"Placement", "Preferences"}); list.is_array())
-    for (const DumpJson& each : list) {
-      yaml::YamlValue entry = yaml::new_mapping();
-      add_text(entry, "spread", text_at(each, {"Spread", "SpreadDescriptor"}));
-      preferences.items.push_back(std::move(entry));
-    }
-  yaml::add_if_any(placement, "preferences", std::move(preferences));
-  if (const std::int64_t most = number_at(task, {"Placement", "MaxReplicas"}); most > 0)
-    yaml::add(placement, "max_replicas_per_node", yaml::new_integer(most));
-  yaml::add_if_any(map, "placement", std::move(placement));
-  yaml::YamlValue resources = yaml::new_mapping();
-  yaml::add_if_any(resources, "limits", resources_in(value_at(task, {"Resources", "Limits"})));
-  yaml::add_if_any(resources, "reservations", resources_in(value_at(task, {"Resources", "Reservations"})));
-  yaml::add_if_any(map, "resources", std::move(resources));
-  if (const DumpJson& restart = value_at(task, {"RestartPolicy"}); restart.is_object()) {
-    yaml::YamlValue policy = yaml::new_mapping();
-    add_text(policy, "condition", text_at(restart, {"Condition"}));
-    add_duration(policy, "delay", value_at(restart, {"Delay"}));
-    add_integer(policy, "max_attempts", value_at(restart, {"MaxAttempts"}));
-    add_duration(policy, "window", value_at(restart, {"Window"}));
-    yaml::add_if_any(map, "restart_policy", std::move(policy));
-  }
-  yaml::add_if_any(map, "update_config", policy_in(value_at(spec, {"UpdateConfig"})));
-  yaml::add_if_any(map, "rollback_config", policy_in(value_at(spec, {"RollbackConfig"})));
-  return map;
-}
-
-yaml::YamlValue StackWriter::service(const DumpJson& service, const std::string& name) {
-  const DumpJson &spec = value_at(service, {"Spec"}), &task = value_at(spec, {"TaskTemplate"});
-  const DumpJson& container = value_at(task, {"ContainerSpec"});
-  yaml::YamlValue map = yaml::new_mapping();
-  const std::string written = text_at(spec, {"Labels", kImageLabel});
-  add_text(map, "image", written.empty() ? text_at(container, {"Image"}) : written);
-  add_process(map, container, name);
-  yaml::add_if_any(map, "volumes", mounts(value_at(container, {"Mounts"}), name));
-  yaml::add_if_any(map, "secrets", grants(value_at(container, {"Secrets"}), "SecretName", secrets_));
-  yaml::add_if_any(map, "configs", grants(value_at(container, {"Configs"}), "ConfigName", configs_));
-  yaml::add_if_any(map, "networks", networks(value_at(task, {"Networks"}), name));
-  yaml::YamlValue ports = yaml::new_sequence();
-  if (const DumpJson& list = value_at(spec, {"EndpointSpec", "Ports"}); list.is_array())
-    for (const DumpJson& port : list) {
-      yaml::YamlValue item = yaml::new_mapping();
-      add_integer(item, "target", value_at(port, {"TargetPort"}));
-      add_integer(item, "published", value_at(port, {"PublishedPort"}));
-      add_text(item, "protocol", text_at(port, {"Protocol"}));
-      add_text(item, "mode", text_at(port, {"PublishMode"}));
-      ports.items.push_back(std::move(item));
-    }
-  yaml::add_if_any(map, "ports", std::move(ports));
-  for (const char* key : {"SwapBytes", "MemorySwappiness"})
-    if (value_at(task, {"Resources", key}).is_number())
-      miss(fmt::format("{}: its {}, which a deploy of this file removes.", name, key));
-  if (const DumpJson& driver = value_at(task, {"LogDriver"}); driver.is_object()) {
-    yaml::YamlValue logging = yaml::new_mapping(), options = yaml::new_mapping();
-    add_text(logging, "driver", text_at(driver, {"Name"}));
-    if (const DumpJson& given = value_at(driver, {"Options"}); given.is_object())
-      for (const auto& [option, setting] : given.items()) {
-        yaml::add(options, option, literal(setting.is_string() ? setting.get<std::string>() : ""));
-        if (setting == "") miss(fmt::format("{}: options of its log driver: a snapshot has their names alone.", name));
-      }
-    yaml::add_if_any(logging, "options", std::move(options));
-    yaml::add_if_any(map, "logging", std::move(logging));
-  }
-  yaml::add(map, "deploy", deploy(spec));
-  return map;
+yaml::YamlValue StackWriter::service(const RunningService& running) {
+  const std::string key = short_name(running.name);
+  const Spec spec = parse_spec(running.spec_text);
+  StackForm form = stack_form_of(spec);
+  yaml::YamlValue& keys = form.keys;
+  // The label has the image as the file spelled it, but `docker service update --image` leaves it as it was.
+  if (const std::string written = text_at(spec, "Labels/com.docker.stack.image");
+      docker::is_build_of(*running.image, written))
+    yaml::set(keys, "image", literal(written));
+  if (yaml::YamlValue* list = yaml::value_in(keys, "environment"); list != nullptr && is_snapshot())
+    ask_for_variables(*list, key);
+  if (yaml::YamlValue* list = yaml::value_in(keys, "volumes")) name_mounts(*list, list_at(spec, kMountsPath), key);
+  if (yaml::YamlValue* list = yaml::value_in(keys, "secrets")) name_grants(*list, secrets_);
+  if (yaml::YamlValue* list = yaml::value_in(keys, "configs")) name_grants(*list, configs_);
+  if (yaml::YamlValue* list = yaml::value_in(keys, "networks")) *list = networks_by_key(std::move(*list), key);
+  if (is_snapshot() && lacks_a_value(at(spec, "TaskTemplate/LogDriver/Options")))
+    miss(fmt::format("{}: options of its log driver: a snapshot has their names alone.", key));
+  if (!form.unknown.empty())
+    miss(fmt::format("{}: {}, which a deploy of this file removes.", key, text::join(form.unknown, " and ")));
+  result_.has_all_settings = result_.has_all_settings && form.unknown.empty();
+  return std::move(keys);
 }
 
 LiveStack StackWriter::write() {
-  collect_networks();
   std::set<std::string> stacks;
-  std::map<std::string, yaml::YamlValue> services;
-  for (const DumpJson& object : dump_) {
-    if (!value_at(object, {"Spec", "TaskTemplate"}).is_object()) continue;
-    const DumpJson& labels = value_at(object, {"Spec", "Labels"});
-    if (const std::string stack = text_at(labels, {kNamespaceLabel}); !stack.empty()) stacks.insert(stack);
-    if (!is_ours(labels)) continue;
-    const std::string name = short_name(text_at(object, {"Spec", "Name"}));
-    services.emplace(name, service(object, name));
+  Definitions services;
+  for (const RunningService& running : swarm_.services) {
+    if (!running.stack.empty()) stacks.insert(running.stack);
+    if (running.stack == stack_) services.emplace(short_name(running.name), service(running));
   }
   result_.stacks.assign(stacks.begin(), stacks.end());
   if (services.empty()) return std::move(result_);
+
   result_.tree = yaml::new_mapping();
-  yaml::add(result_.tree, "version", yaml::new_text("3.9"));
-  const auto add_all = [&](std::string_view key, std::map<std::string, yaml::YamlValue>& entries) {
+  yaml::add(result_.tree, "version", {});
+  const auto add_all = [&](std::string_view key, Definitions& entries) {
     yaml::YamlValue map = yaml::new_mapping();
     for (auto& [name, value] : entries) {
       ask_for_passwords(value, name);
@@ -422,6 +242,9 @@ LiveStack StackWriter::write() {
   add_all("volumes", volumes_);
   add_all("secrets", secrets_);
   add_all("configs", configs_);
+  constexpr int kFormatOfOldestClient = 9;
+  const int format = std::max(kFormatOfOldestClient, format_needed(result_.tree, &docker::compose_key_tree()));
+  yaml::set(result_.tree, "version", yaml::new_text(fmt::format("3.{}", format)));
   if (!secrets_.empty() || !configs_.empty())
     miss("The contents of secrets and configs: on another Swarm create them first, with these names.");
   return std::move(result_);
@@ -429,18 +252,6 @@ LiveStack StackWriter::write() {
 
 }  // namespace
 
-LiveStack read_live_stack(std::string_view dump, const std::string& name) {
-  DumpJson objects = DumpJson::array();
-  std::optional<std::size_t> begin;  // of the last object, unless it is a task: those are many, and not needed
-  const auto take_until = [&](std::size_t end) {
-    if (begin) objects.push_back(DumpJson::parse(dump.substr(*begin, dump.rfind('}', end - 1) + 1 - *begin)));
-  };
-  read_json(dump, [&](JsonValue&& value) {
-    take_until(value.span.at);
-    begin = value.has("ServiceID") ? std::nullopt : std::optional(value.span.at);
-  });
-  take_until(dump.size());
-  return StackWriter(objects, name).write();
-}
+LiveStack live_stack_of(const Swarm& swarm, const std::string& name) { return StackWriter(swarm, name).write(); }
 
 }  // namespace planner::live

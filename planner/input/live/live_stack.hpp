@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "planner/base/yaml/yaml_value.hpp"
+#include "planner/input/live/swarm.hpp"
 
 namespace planner::live {
 
@@ -13,9 +14,9 @@ struct LiveStack {
   std::vector<std::string> missing;    // what the dump or the format cannot say; whole sentences
   std::vector<std::string> variables;  // that must be set at the deploy: the dump has their names alone
   std::vector<std::string> stacks;     // names of all in the dump, sorted
+  bool has_all_settings = true;        // deployed where it came from, the file changes no service
 };
 
-/// `dump` must be one that read_dump accepts. Deployed where it came from, the file changes no service.
-LiveStack read_live_stack(std::string_view dump, const std::string& name);
+LiveStack live_stack_of(const Swarm& swarm, const std::string& name);
 
 }  // namespace planner::live

@@ -1,11 +1,11 @@
 #pragma once
 // Detects states of a running Swarm in which its list of managers is misleading: a stale entry of a machine that has
-// rejoined, an unfinished promotion, or a recent change of leader. A Dump holds the Swarm's nodes, services and tasks,
+// rejoined, an unfinished promotion, or a recent change of leader. A Swarm holds the Swarm's nodes, services and tasks,
 // parsed from the output of docker commands.
 #include <string>
 #include <string_view>
 
-#include "planner/input/live/dump.hpp"
+#include "planner/input/live/swarm.hpp"
 
 namespace planner::live {
 
@@ -13,14 +13,14 @@ namespace planner::live {
 std::string host_of_endpoint(std::string_view endpoint);
 
 /// Finds each manager whose machine has joined again as another node, and sets its `successor` to that node's id.
-void mark_replaced_managers(Dump& dump);
+void mark_replaced_managers(Swarm& dump);
 
 /// Returns whether the dump shows that the leader has just changed, or was missing.
-bool leader_has_changed(const Dump& dump);
+bool leader_has_changed(const Swarm& dump);
 
 /// Returns why no manager may be stopped, promoted or demoted before the Swarm is repaired, as one sentence that names
 /// the command that shows the fix. The result is empty if there is no such reason. A manager that is simply down is not
 /// such a reason.
-std::string why_repair_first(const Dump& dump);
+std::string why_repair_first(const Swarm& dump);
 
 }  // namespace planner::live

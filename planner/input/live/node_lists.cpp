@@ -14,11 +14,11 @@
 namespace planner::live {
 namespace {
 
-bool leads(const DumpedNode& node) { return node.manager && node.manager->leader; }
-bool is_inspected(const DumpedNode& node) { return node.source == NodeSource::inspect; }
+bool leads(const Node& node) { return node.manager && node.manager->leader; }
+bool is_inspected(const Node& node) { return node.source == NodeSource::inspect; }
 
 struct NodeList {
-  std::vector<DumpedNode> nodes{};
+  std::vector<Node> nodes{};
   TypedCommand command{};
   int line = 0;
   bool has_heading = false, inspected = false, has_leader = false;
@@ -32,15 +32,15 @@ struct NodeList {
 };
 
 /// A list ends at a prompt, a heading or the end of its file, and where a node comes again.
-std::vector<NodeList> split_lists(std::vector<ListedNode> rows, const Pasted& pasted, const Dump& dump) {
+std::vector<NodeList> split_lists(std::vector<ListedNode> rows, const Pasted& pasted, const Swarm& dump) {
   std::ranges::stable_sort(rows, {}, [](const ListedNode& row) { return row.node.where.line; });
   std::vector<NodeList> lists;
   std::set<std::string> ids;
   int last_line = -1, last_heading = 0;
   for (ListedNode& row : rows) {
-    const DumpedNode& node = row.node;
+    const Node& node = row.node;
     const TypedCommand command = pasted.command_between(last_line, node.where.line, dump);
-    const auto comes_again = [&](const DumpedNode& first) {
+    const auto comes_again = [&](const Node& first) {
       if (is_inspected(node) || tables::is_docker_id(node.id))
         return !node.id.empty() && ids.contains(node.id + node.hostname);
       return first.id == node.id && first.hostname == node.hostname;
@@ -65,52 +65,52 @@ std::vector<NodeList> split_lists(std::vector<ListedNode> rows, const Pasted& pa
   // A list without a heading and without any manager may have lost the column that tells them.
   for (NodeList& list : lists)
     if (!list.inspected && !list.has_heading &&
-        std::ranges::count(list.nodes, "worker", &DumpedNode::role) == std::ssize(list.nodes))
-      for (DumpedNode& node : list.nodes) node.role = node.engine.empty() ? "" : node.role;
+        std::ranges::count(list.nodes, "worker", &Node::role) == std::ssize(list.nodes))
+      for (Node& node : list.nodes) node.role = node.engine.empty() ? "" : node.role;
   return lists;
 }
 
 /// People blank out ids before they post a table. Rows with the same id are still different nodes.
-void make_ids_differ(std::vector<DumpedNode>& list) {
+void make_ids_differ(std::vector<Node>& list) {
   std::map<std::string, int> uses, seen;
-  for (const DumpedNode& node : list) ++uses[node.id];
-  for (DumpedNode& node : list)
+  for (const Node& node : list) ++uses[node.id];
+  for (Node& node : list)
     if (uses[node.id] > 1) node.id = fmt::format("{}-{}", name_of(node), ++seen[name_of(node)]);
 }
 
-bool has_own_id(const DumpedNode& node) {
+bool has_own_id(const Node& node) {
   return is_inspected(node) || (node.id != node.hostname && node.id.find_first_of("-.") == std::string::npos);
 }
 
 /// Describes the state of the node: "down and unreachable".
-std::string state_words(const DumpedNode& node) {
+std::string state_words(const Node& node) {
   std::vector<std::string> words{node.state, node.availability};
   words.push_back(leads(node) ? "the leader" : !node.manager ? "a worker" : node.manager->reachability);
   std::erase(words, "");
   return words.empty() ? "a manager" : text::enumerate(words);
 }
 
-bool differ_in_state(const DumpedNode& a, const DumpedNode& b) {
+bool differ_in_state(const Node& a, const Node& b) {
   const auto differ = [](const std::string& x, const std::string& y) { return !x.empty() && !y.empty() && x != y; };
-  const auto vote = [](const DumpedNode& node) { return leads(node) ? "leader" : node.manager->reachability; };
+  const auto vote = [](const Node& node) { return leads(node) ? "leader" : node.manager->reachability; };
   if (differ(a.state, b.state) || differ(a.availability, b.availability)) return true;
   if (a.manager && b.manager) return differ(vote(a), vote(b));
   return a.manager.has_value() != b.manager.has_value() && !a.role.empty() && !b.role.empty();
 }
 
-bool differ_in_labels(const DumpedNode& a, const DumpedNode& b) {
-  const auto labels = [](const DumpedNode& node) {
+bool differ_in_labels(const Node& a, const Node& b) {
+  const auto labels = [](const Node& node) {
     std::map<std::string_view, std::string_view> all;
-    for (const DumpedLabel& label : node.labels) all[label.key] = label.value;
+    for (const Label& label : node.labels) all[label.key] = label.value;
     return all;
   };
   return is_inspected(a) && is_inspected(b) && labels(a) != labels(b);
 }
 
 /// Takes the state from the newer description, and everything else from the more complete one.
-DumpedNode combined(const DumpedNode& newer, const DumpedNode& older) {
-  DumpedNode node = is_inspected(older) && !is_inspected(newer) ? older : newer;
-  const DumpedNode& voter = newer.role.empty() ? older : newer;
+Node combined(const Node& newer, const Node& older) {
+  Node node = is_inspected(older) && !is_inspected(newer) ? older : newer;
+  const Node& voter = newer.role.empty() ? older : newer;
   if (voter.manager || node.manager || node.role.empty()) node.role = voter.role;
   node.manager = voter.manager;
   if (node.manager && older.manager && node.manager->endpoint.empty()) node.manager->endpoint = older.manager->endpoint;
@@ -125,7 +125,7 @@ DumpedNode combined(const DumpedNode& newer, const DumpedNode& older) {
 
 class NodeMerger {
  public:
-  NodeMerger(std::vector<NodeList>& lists, Dump& dump) : lists_(lists), dump_(dump) {}
+  NodeMerger(std::vector<NodeList>& lists, Swarm& dump) : lists_(lists), dump_(dump) {}
 
   std::optional<text::Finding> merge() {
     for (std::size_t list = 0; list < lists_.size() && !conflict_; ++list) add_list(list);
@@ -150,7 +150,7 @@ class NodeMerger {
 
  private:
   struct Known {
-    DumpedNode node;
+    Node node;
     /// `last` is the last list that has the node, and `last_full` the last such list that is not filtered.
     std::size_t last = 0, last_full = 0;
     bool removed = false;
@@ -164,8 +164,8 @@ class NodeMerger {
     if (in_one_file(a, b)) return a >= b ? 1 : -1;
     return moment_at(a) > 0 && moment_at(b) > 0 ? moment_at(a) - moment_at(b) : 0;
   }
-  std::optional<std::size_t> find(const DumpedNode& node, std::size_t list) const;
-  std::int64_t update(DumpedNode& known, const DumpedNode& seen);
+  std::optional<std::size_t> find(const Node& node, std::size_t list) const;
+  std::int64_t update(Node& known, const Node& seen);
   void add_list(std::size_t number);
   void compare_members(const NodeList& list, const NodeList& other, std::int64_t order);
   void refuse(text::SourceRange where, std::string message, std::string help) {
@@ -174,7 +174,7 @@ class NodeMerger {
   }
 
   std::vector<NodeList>& lists_;
-  Dump& dump_;
+  Swarm& dump_;
   std::vector<Known> known_;
   std::map<std::string, std::size_t> by_id_, by_name_;
   std::set<std::string> earlier_leaders_, changed_, removed_, only_older_;
@@ -183,14 +183,14 @@ class NodeMerger {
 };
 
 /// An id in a table may be shortened, blanked out or missing. Then the name must be the same.
-std::optional<std::size_t> NodeMerger::find(const DumpedNode& node, std::size_t list) const {
+std::optional<std::size_t> NodeMerger::find(const Node& node, std::size_t list) const {
   std::vector<std::size_t> near;
   const auto next = by_id_.lower_bound(node.id);
   if (next != by_id_.end()) near.push_back(next->second);
   if (next != by_id_.begin()) near.push_back(std::prev(next)->second);
   if (const auto named = by_name_.find(node.hostname); named != by_name_.end()) near.push_back(named->second);
   for (const std::size_t index : near) {
-    const DumpedNode& known = known_[index].node;
+    const Node& known = known_[index].node;
     if (node.id.empty() || known.id.empty()) continue;
     if (known.id == node.id && (tables::is_docker_id(node.id) || (is_inspected(node) && is_inspected(known))))
       return index;
@@ -204,7 +204,7 @@ std::optional<std::size_t> NodeMerger::find(const DumpedNode& node, std::size_t 
 }
 
 /// Returns by how much the version of `seen` is newer.
-std::int64_t NodeMerger::update(DumpedNode& known, const DumpedNode& seen) {
+std::int64_t NodeMerger::update(Node& known, const Node& seen) {
   const bool differ = differ_in_state(known, seen) || differ_in_labels(known, seen);
   const std::int64_t by_version = newer_by(seen, known);
   const std::int64_t order = by_version != 0 ? by_version : order_of(seen.where.line, known.where.line);
@@ -229,7 +229,7 @@ void NodeMerger::add_list(std::size_t number) {
   if (!list.inspected) make_ids_differ(list.nodes);
   std::set<std::size_t> others;  // These earlier lists describe the same Swarm.
   std::int64_t by_version = 0;
-  for (DumpedNode& node : std::exchange(list.nodes, {})) {
+  for (Node& node : std::exchange(list.nodes, {})) {
     const std::size_t index = find(node, number).value_or(known_.size());
     by_id_[node.id] = by_name_[node.hostname] = index;
     if (index == known_.size()) {
@@ -278,7 +278,7 @@ void NodeMerger::compare_members(const NodeList& list, const NodeList& other, st
 }
 
 /// A filter may have left out a manager that is down.
-std::optional<text::Finding> check_filters(const std::vector<NodeList>& lists, Dump& dump) {
+std::optional<text::Finding> check_filters(const std::vector<NodeList>& lists, Swarm& dump) {
   const NodeList *filtered = nullptr, *managers = nullptr;
   for (const NodeList& list : lists) {
     if (list.command.nodes == ListCoverage::managers)
@@ -301,20 +301,19 @@ std::optional<text::Finding> check_filters(const std::vector<NodeList>& lists, D
 
 }  // namespace
 
-std::optional<text::Finding> merge_node_lists(Pasted& pasted, Dump& dump) {
+std::optional<text::Finding> merge_node_lists(Pasted& pasted, Swarm& dump) {
   std::set<std::string_view> ids;
-  if (pasted.nodes.empty() && pasted.described.empty() && std::ranges::all_of(dump.nodes, [&](const DumpedNode& node) {
-        return node.id.empty() || ids.insert(node.id).second;
-      }))
+  if (pasted.nodes.empty() && pasted.described.empty() &&
+      std::ranges::all_of(dump.nodes, [&](const Node& node) { return node.id.empty() || ids.insert(node.id).second; }))
     return std::nullopt;
   std::vector<ListedNode> rows = std::move(pasted.nodes);
-  for (std::vector<DumpedNode>* inspected : {&dump.nodes, &pasted.described})
-    for (DumpedNode& node : std::exchange(*inspected, {})) rows.push_back({std::move(node)});
+  for (std::vector<Node>* inspected : {&dump.nodes, &pasted.described})
+    for (Node& node : std::exchange(*inspected, {})) rows.push_back({std::move(node)});
   std::vector<NodeList> lists = split_lists(std::move(rows), pasted, dump);
   if (std::optional<text::Finding> refused = check_filters(lists, dump)) return refused;
   if (std::optional<text::Finding> conflict = NodeMerger(lists, dump).merge()) return conflict;
   bool assumed = false;
-  for (DumpedNode& node : dump.nodes) {
+  for (Node& node : dump.nodes) {
     if (is_inspected(node)) continue;
     if (node.role.empty()) node.role = "worker";
     assumed = assumed || node.availability.empty();

@@ -1,7 +1,7 @@
 #pragma once
 // Parses docker output that a user has pasted: tables (as text or JSON lines), `docker info`, `docker node inspect
-// --pretty` and daemon errors. read_pasted() collects them in a Pasted, and merge_pasted() adds that to the Dump, the
-// model of a running Swarm that is otherwise read from the JSON of `docker inspect`. DumpedNode and DumpedTask are its
+// --pretty` and daemon errors. read_pasted() collects them in a Pasted, and merge_pasted() adds that to the Swarm, the
+// model of a running Swarm that is otherwise read from the JSON of `docker inspect`. Node and Task are its
 // records. Errors are returned as a text::Finding, a message whose file name the caller fills in. Each `where` is a
 // position in the pasted text, and `index` is that text with the offsets of its lines.
 #include <map>
@@ -13,15 +13,15 @@
 #include "planner/base/text/finding.hpp"
 #include "planner/base/text/text_position.hpp"
 #include "planner/input/live/docker_output.hpp"
-#include "planner/input/live/dump.hpp"
 #include "planner/input/live/json_values.hpp"
+#include "planner/input/live/swarm.hpp"
 #include "planner/input/tables/docker_lines.hpp"
 
 namespace planner::live {
 
 /// Holds a row of `docker node ls`.
 struct ListedNode {
-  DumpedNode node;
+  Node node;
   /// This is the line number of the table's heading. It is 0 if the heading is missing, and -1 for a JSON row, which
   /// needs none.
   int heading = 0;
@@ -31,7 +31,7 @@ struct ListedNode {
 
 /// Holds a row of `docker service ps`. The task refers to its service and node by name here, not by id.
 struct ListedTask {
-  DumpedTask task;
+  Task task;
   bool global = false;  // The task belongs to a global service.
   /// The command above the table lists the tasks of only one node, as `docker node ps` does.
   bool of_node = false;
@@ -61,7 +61,7 @@ struct EngineInfo {
 
 /// Collects everything that was read from the pasted text.
 struct Pasted {
-  std::vector<DumpedNode> described;  // These nodes come from `docker node inspect --pretty`.
+  std::vector<Node> described;  // These nodes come from `docker node inspect --pretty`.
   /// These nodes come from `docker node ls`. A node may appear several times here, and in `described` too.
   std::vector<ListedNode> nodes;
   std::vector<std::string> promoted;  // The output of `docker node promote` reports these names or ids as promoted.
@@ -88,7 +88,7 @@ struct Pasted {
   /// Returns the last command between the lines `after` and `before` that is in the same file as `before`. The text may
   /// join several files, which `dump` lists. A TypedCommand says whether a shell command lists all nodes or tasks, or
   /// only some. It has its default value if there is no such command.
-  TypedCommand command_between(int after, int before, const Dump& dump) const;
+  TypedCommand command_between(int after, int before, const Swarm& dump) const;
 };
 
 /// Returns the error for a text with too many rows or nodes.
@@ -122,7 +122,7 @@ class BlockReader {
   /// "Manager Status:", so the node's role is known.
   bool is_node_ = false, has_end_ = false;
   /// The last "ID:" began this node.
-  DumpedNode node_;
+  Node node_;
   /// The last key without a value heads the lines that follow.
   std::string heading_;
   std::string server_version_;
@@ -139,13 +139,13 @@ void add_listed(const JsonValue& value, text::SourceRange where, Pasted& pasted)
 
 /// Adds to `dump` the nodes, services and tasks that it lacks, with notes on what the pasted output cannot show.
 /// Returns an error if the text does not describe a Swarm.
-std::optional<text::Finding> merge_pasted(Pasted pasted, Dump& dump);
+std::optional<text::Finding> merge_pasted(Pasted pasted, Swarm& dump);
 
 /// Merges all descriptions of each node into one, as the first step of merge_pasted. Returns an error if the lists
 /// conflict or may lack managers.
-std::optional<text::Finding> merge_node_lists(Pasted& pasted, Dump& dump);
+std::optional<text::Finding> merge_node_lists(Pasted& pasted, Swarm& dump);
 
 /// Adds the services and tasks of the tables. merge_pasted calls it after the nodes are merged.
-void merge_listed_services(Pasted& pasted, Dump& dump);
+void merge_listed_services(Pasted& pasted, Swarm& dump);
 
 }  // namespace planner::live

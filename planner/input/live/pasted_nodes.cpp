@@ -14,18 +14,17 @@
 namespace planner::live {
 namespace {
 
-const DumpedNode* leader_in(const std::vector<DumpedNode>& nodes) {
-  const auto found =
-      std::ranges::find_if(nodes, [](const DumpedNode& node) { return node.manager && node.manager->leader; });
+const Node* leader_in(const std::vector<Node>& nodes) {
+  const auto found = std::ranges::find_if(nodes, [](const Node& node) { return node.manager && node.manager->leader; });
   return found == nodes.end() ? nullptr : &*found;
 }
 
 /// `docker info` names no other node: managers get their address as a name, and workers a number.
-void add_nodes_of(const EngineInfo& info, Dump& dump) {
+void add_nodes_of(const EngineInfo& info, Swarm& dump) {
   std::map<std::string, int> uses;
   bool has_self = false;
   const auto add = [&](const std::string& name, const std::string& endpoint, bool manager, bool self) {
-    DumpedNode& node = dump.nodes.emplace_back();
+    Node& node = dump.nodes.emplace_back();
     const int use = ++uses[name];
     node.hostname = self && !info.name.empty() ? info.name : name;
     node.id = use > 1 ? fmt::format("{}-{}", name, use) : name;
@@ -52,9 +51,9 @@ void add_nodes_of(const EngineInfo& info, Dump& dump) {
 }
 
 /// Returns the managers that an engine remembers, with the names that the dump has for their addresses.
-std::vector<KnownManager> remembered_managers(const EngineInfo& info, const Dump& dump) {
+std::vector<KnownManager> remembered_managers(const EngineInfo& info, const Swarm& dump) {
   std::map<std::string, std::string> names{{info.address, info.name}};
-  for (const DumpedNode& node : dump.nodes) names.emplace(node.address, node.hostname);
+  for (const Node& node : dump.nodes) names.emplace(node.address, node.hostname);
   std::vector<KnownManager> managers;
   for (const std::string& endpoint : info.endpoints) managers.push_back({names[host_of_endpoint(endpoint)], endpoint});
   std::ranges::sort(managers, {}, &KnownManager::endpoint);
@@ -62,7 +61,7 @@ std::vector<KnownManager> remembered_managers(const EngineInfo& info, const Dump
 }
 
 /// Any command may time out. A timeout means a lost quorum only in `docker info`, or if the input has no nodes.
-std::optional<NoLeader> find_no_leader(Pasted& pasted, const Dump& dump) {
+std::optional<NoLeader> find_no_leader(Pasted& pasted, const Swarm& dump) {
   if (pasted.no_leader && pasted.no_leader->only_deadline && !dump.nodes.empty()) pasted.no_leader.reset();
   const EngineInfo* witness = nullptr;
   int leads_at = 0;  // This line is the last that shows a leader.
@@ -75,7 +74,7 @@ std::optional<NoLeader> find_no_leader(Pasted& pasted, const Dump& dump) {
   }
   if (!pasted.no_leader) return std::nullopt;
   NoLeader lost = *pasted.no_leader;
-  if (const DumpedNode* leader = leader_in(dump.nodes)) leads_at = std::max(leads_at, leader->where.line);
+  if (const Node* leader = leader_in(dump.nodes)) leads_at = std::max(leads_at, leader->where.line);
   lost.over = leads_at > lost.where.line;
   if (witness != nullptr && witness->is_manager) lost.address = witness->address;
   if (witness != nullptr && !witness->endpoints.empty()) {
@@ -83,7 +82,7 @@ std::optional<NoLeader> find_no_leader(Pasted& pasted, const Dump& dump) {
     lost.managers = remembered_managers(*witness, dump);
     return lost;
   }
-  for (const DumpedNode& node : dump.nodes)
+  for (const Node& node : dump.nodes)
     if (node.manager) lost.managers.push_back({name_of(node), node.manager->endpoint});
   return lost;
 }
@@ -112,8 +111,8 @@ text::Finding why_no_swarm(const EngineInfo& info) {
   return finding;
 }
 
-void note_missing_nodes(const EngineInfo* info, bool is_pretty, Dump& dump) {
-  const auto listed = std::ranges::count(dump.nodes, NodeSource::node_ls, &DumpedNode::source);
+void note_missing_nodes(const EngineInfo* info, bool is_pretty, Swarm& dump) {
+  const auto listed = std::ranges::count(dump.nodes, NodeSource::node_ls, &Node::source);
   if (listed > 0)
     dump.not_shown.emplace_back(
         "docker node ls shows no labels, addresses, CPUs or memory, and no promotion that is stuck: docker node "
@@ -136,12 +135,12 @@ void note_missing_nodes(const EngineInfo* info, bool is_pretty, Dump& dump) {
 bool is_in_trouble(const EngineInfo& info) { return info.state != "active" || !info.error.empty(); }
 
 /// Refuses the input if an engine in trouble is its only source, or is shown as up by a list that is not newer.
-std::optional<text::Finding> check_infos(const std::vector<EngineInfo>& infos, Dump& dump) {
+std::optional<text::Finding> check_infos(const std::vector<EngineInfo>& infos, Swarm& dump) {
   const auto follows = [&](int line, const EngineInfo& info) {
     return line > info.where.line && file_at(dump.files, line) == file_at(dump.files, info.where.line);
   };
-  std::map<std::string_view, const DumpedNode*> nodes;  // Both ids and names are keys.
-  for (const DumpedNode& node : dump.nodes) nodes.insert({{node.id, &node}, {node.hostname, &node}});
+  std::map<std::string_view, const Node*> nodes;  // Both ids and names are keys.
+  for (const Node& node : dump.nodes) nodes.insert({{node.id, &node}, {node.hostname, &node}});
   nodes.erase("");
   std::map<std::string_view, const EngineInfo*> last;  // Only the last output of each engine counts.
   for (const EngineInfo& info : infos) last[info.name.empty() ? info.id : info.name] = &info;
@@ -165,7 +164,7 @@ std::optional<text::Finding> check_infos(const std::vector<EngineInfo>& infos, D
 }
 
 /// The steps for a Swarm without a leader rest on the view of one manager, so another one's output would go unread.
-std::optional<text::Finding> refuse_second_witness(const std::vector<EngineInfo>& infos, const Dump& dump) {
+std::optional<text::Finding> refuse_second_witness(const std::vector<EngineInfo>& infos, const Swarm& dump) {
   const EngineInfo* first = nullptr;
   for (const EngineInfo& info : infos) {
     if (!info.is_manager || info.error.empty()) continue;
@@ -190,7 +189,7 @@ const EngineInfo* best_info(const std::vector<EngineInfo>& infos) {
 }
 
 /// From a minute on, the text has whole minutes, and then whole hours.
-void take_heartbeat(const EngineInfo& info, Dump& dump) {
+void take_heartbeat(const EngineInfo& info, Swarm& dump) {
   constexpr std::int64_t kMinute = 60, kHour = 3600;
   if (dump.heartbeat || !info.heartbeat) return;
   const std::int64_t unit = *info.heartbeat >= kHour ? kHour : *info.heartbeat >= kMinute ? kMinute : 1;
@@ -219,7 +218,7 @@ text::Finding too_much_pasted() {
                                  text::kMostDumpedNodes, text::kMostDumpedObjects)};
 }
 
-std::optional<text::Finding> merge_pasted(Pasted pasted, Dump& dump) {
+std::optional<text::Finding> merge_pasted(Pasted pasted, Swarm& dump) {
   if (pasted.is_too_long() || std::ranges::any_of(pasted.infos, names_too_many_nodes)) return too_much_pasted();
   if (pasted.unread) return pasted.unread;
   const bool is_pretty = !pasted.described.empty();

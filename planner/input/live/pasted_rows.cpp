@@ -30,8 +30,8 @@ bool is_info(const JsonValue& value) { return value.has("LocalNodeState") || val
 
 using tables::Cell;
 
-DumpedNode listed_node(const tables::DockerRow& row) {
-  DumpedNode node;
+Node listed_node(const tables::DockerRow& row) {
+  Node node;
   node.id = row[row[Cell::id].empty() ? Cell::name : Cell::id];
   // A node that has never connected has no name. Without the heading, a row may have a name and no id.
   node.hostname = row[Cell::name].empty() && !tables::is_docker_id(node.id) ? node.id : row[Cell::name];
@@ -59,7 +59,7 @@ ListedTask listed_task(const tables::DockerRow& row) {
            .slot = global ? 0 : tables::leading_number(slot),
            .state = text::lower_case(state.front().text),
            .desired = text::lower_case(row[Cell::desired]),
-           .why = row[Cell::error],
+           .error = row[Cell::error],
            .image = row[Cell::image],
            .age = tables::age_in(tables::Words(state).subspan(1)).value_or(-1)},
           global};
@@ -91,7 +91,7 @@ std::string read_json_row(const JsonValue& value, const tables::DockerTable& tab
 void Pasted::add(const tables::DockerRow& row, text::SourceRange where, int heading) {
   ++rows;
   if (row.listed == tables::Listed::nodes) {
-    DumpedNode& node = nodes.emplace_back(ListedNode{listed_node(row), heading, row.may_be_cut}).node;
+    Node& node = nodes.emplace_back(ListedNode{listed_node(row), heading, row.may_be_cut}).node;
     node.where = where;
     if (std::ranges::any_of(promoted,
                             [&](const std::string& name) { return name == node.hostname || name == node.id; }))
@@ -122,7 +122,7 @@ void Pasted::refuse(text::SourceRange where, std::string message, std::string he
     unread = {.rule = "invalid-syntax", .message = std::move(message), .where = where, .help = std::move(help)};
 }
 
-TypedCommand Pasted::command_between(int after, int before, const Dump& dump) const {
+TypedCommand Pasted::command_between(int after, int before, const Swarm& dump) const {
   auto last = commands.lower_bound(before);
   if (last == commands.begin() || (--last)->first <= after ||
       file_at(dump.files, last->first) != file_at(dump.files, before))

@@ -16,7 +16,7 @@ namespace {
 
 using TaskRows = std::vector<const ListedTask*>;
 
-bool is_wanted(const ListedTask* row) { return row->task.desired == "running" || row->task.desired == "ready"; }
+bool is_wanted(const ListedTask* row) { return row->task.should_run() || row->task.is_held_back(); }
 
 /// Groups the rows by service. If a task is listed again, its last row counts. Of the tasks that should run in one
 /// slot, those of the last list count: during an update there may be two.
@@ -25,10 +25,10 @@ std::map<std::string, TaskRows> rows_by_service(const std::vector<ListedTask>& r
   std::set<std::string> seen;
   std::map<std::string, int> list_of_slot;
   for (auto row = rows.rbegin(); row != rows.rend(); ++row) {
-    const DumpedTask& task = row->task;
+    const Task& task = row->task;
     if (tables::is_docker_id(task.id) && !seen.insert(task.id.substr(0, 12)).second) continue;
     const std::string slot = fmt::format("{}.{}", task.service, row->global ? task.node : std::to_string(task.slot));
-    if (task.desired != "running" || list_of_slot.emplace(slot, row->list).first->second == row->list)
+    if (!task.should_run() || list_of_slot.emplace(slot, row->list).first->second == row->list)
       by_service[task.service].push_back(&*row);
   }
   for (auto& [name, some] : by_service) std::ranges::reverse(some);
@@ -80,8 +80,8 @@ TaskRows without_false_gaps(TaskRows rows, const std::vector<ReplicaCount>& coun
   return rows;
 }
 
-DumpedService listed_service(const std::string& name, const TaskRows& rows) {
-  DumpedService service;
+RunningService listed_service(const std::string& name, const TaskRows& rows) {
+  RunningService service;
   read_settings({}, service);
   service.name = service.id = name;
   const auto wanted = std::ranges::find_if(rows, is_wanted);
@@ -96,7 +96,7 @@ DumpedService listed_service(const std::string& name, const TaskRows& rows) {
     for (const ListedTask* row : rows) slots.insert(row->task.slot);
     if (!service.is_global()) service.replicas = static_cast<int>(slots.size());
     // The service behaves as if it is never restarted, which is a sign of a job.
-    if (rows.front()->task.state == "complete") service.restart->condition = "none";
+    if (rows.front()->task.is_complete()) service.restart->condition = "none";
   }
   service.where = rows.front()->where;
   service.listed = service.placement_unknown = true;
@@ -104,13 +104,13 @@ DumpedService listed_service(const std::string& name, const TaskRows& rows) {
 }
 
 /// Without a list of the nodes, those that run tasks are all that is known.
-void add_nodes_of_tasks(const std::vector<ListedTask>& rows, Dump& dump) {
+void add_nodes_of_tasks(const std::vector<ListedTask>& rows, Swarm& dump) {
   const bool all_ended =
       std::ranges::none_of(rows, [](const ListedTask& row) { return is_wanted(&row) && !row.task.node.empty(); });
   std::set<std::string_view> names;
   for (const ListedTask& row : rows) {
     if (row.task.node.empty() || !(all_ended || is_wanted(&row)) || !names.insert(row.task.node).second) continue;
-    DumpedNode& node = dump.nodes.emplace_back();
+    Node& node = dump.nodes.emplace_back();
     node.id = node.hostname = row.task.node;
     node.where = row.where;
     node.source = NodeSource::service_ps;
@@ -120,27 +120,26 @@ void add_nodes_of_tasks(const std::vector<ListedTask>& rows, Dump& dump) {
 }
 
 /// A table names a node by its host name, or by its id. Of two with one name, the one that is ready runs the tasks.
-std::map<std::string, std::string> node_ids_by_name(const Dump& dump) {
+std::map<std::string, std::string> node_ids_by_name(const Swarm& dump) {
   std::map<std::string, std::string> ids;
-  for (const DumpedNode& node : dump.nodes) {
+  for (const Node& node : dump.nodes) {
     ids.emplace(node.id, node.id);
     if (!node.hostname.empty() && (node.state == "ready" || !ids.contains(node.hostname))) ids[node.hostname] = node.id;
   }
   return ids;
 }
 
-DumpedTask with_node_id(DumpedTask task, const std::map<std::string, std::string>& ids) {
+Task with_node_id(Task task, const std::map<std::string, std::string>& ids) {
   if (const auto node = ids.find(task.node); node != ids.end()) task.node = node->second;
   return task;
 }
 
 /// Removes the placement that depends on labels, addresses and platforms, where some node does not show them.
-void forget_placement(Dump& dump) {
-  if (std::ranges::all_of(dump.nodes, [](const DumpedNode& node) { return node.source == NodeSource::inspect; }))
-    return;
+void forget_placement(Swarm& dump) {
+  if (std::ranges::all_of(dump.nodes, [](const Node& node) { return node.source == NodeSource::inspect; })) return;
   const bool all_named = dump.nodes.front().source <= NodeSource::node_ls;
   bool forgotten = false;
-  for (DumpedService& service : dump.services) {
+  for (RunningService& service : dump.services) {
     const std::size_t removed = std::erase_if(service.constraints, [&](const model::Text& written) {
       const std::optional<docker::Constraint> constraint = docker::parse_constraint(*written);
       return !all_named || !constraint ||
@@ -161,7 +160,7 @@ std::optional<ReplicaCount> count_with_dead_slots(const TaskRows& rows) {
   for (const ListedTask* row : rows) {
     if (row->global || row->of_node || row->task.desired == "complete") return std::nullopt;
     if (!newest.emplace(row->task.slot, row).second && is_wanted(row)) newest[row->task.slot] = row;
-    if (is_wanted(row) && row->task.state == "running") running.insert(row->task.slot);
+    if (is_wanted(row) && row->task.is_running()) running.insert(row->task.slot);
   }
   const auto dead = std::ranges::count_if(newest, [](const auto& slot) {
     return slot.second->task.desired == "shutdown" &&
@@ -173,20 +172,20 @@ std::optional<ReplicaCount> count_with_dead_slots(const TaskRows& rows) {
 }
 
 /// Keeps the last count of each service, unless its tasks show that all replicas run, or why one does not.
-void add_counts(const std::vector<ReplicaCount>& counts, Dump& dump) {
+void add_counts(const std::vector<ReplicaCount>& counts, Swarm& dump) {
   std::map<std::string_view, int> running;  // The keys are service ids.
   std::set<std::string_view> waiting, counted;
-  for (const DumpedTask& task : dump.tasks) {
-    running[task.service] += task.desired == "running" && task.state == "running" ? 1 : 0;
-    if (task.desired == "running" && (task.state == "pending" || task.state == "new")) waiting.insert(task.service);
+  for (const Task& task : dump.other_tasks) {
+    running[task.service] += task.should_run() && task.is_running() ? 1 : 0;
+    if (task.should_run() && (task.is_pending() || task.state == "new")) waiting.insert(task.service);
   }
-  std::map<std::string_view, const DumpedService*> with_tasks;
-  for (const DumpedService& service : dump.services)
+  std::map<std::string_view, const RunningService*> with_tasks;
+  for (const RunningService& service : dump.services)
     if (running.contains(service.id)) with_tasks.emplace(service.name, &service);
   for (auto count = counts.rbegin(); count != counts.rend(); ++count) {
     if (!counted.insert(count->service).second) continue;
     if (const auto found = with_tasks.find(count->service); found != with_tasks.end()) {
-      const DumpedService& service = *found->second;
+      const RunningService& service = *found->second;
       if (!service.listed || waiting.contains(service.id) || running[service.id] >= count->wanted) continue;
     }
     dump.counts.push_back(*count);
@@ -194,13 +193,13 @@ void add_counts(const std::vector<ReplicaCount>& counts, Dump& dump) {
 }
 
 /// Keeps the rows when no listed task has a node, because their errors may say why.
-void keep_rows_without_nodes(const Pasted& pasted, Dump& dump) {
+void keep_rows_without_nodes(const Pasted& pasted, Swarm& dump) {
   for (const ListedTask& row : pasted.tasks) dump.left_out_tasks.push_back(row.task);
   add_counts(pasted.counts, dump);
 }
 
 /// Marks each task with what the command above its list says about the completeness of that list.
-void apply_commands(Pasted& pasted, Dump& dump) {
+void apply_commands(Pasted& pasted, Swarm& dump) {
   std::ranges::stable_sort(pasted.tasks, {}, [](const ListedTask& row) { return row.where.line; });
   int filtered = 0;
   for (ListedTask& row : pasted.tasks) {
@@ -215,8 +214,8 @@ void apply_commands(Pasted& pasted, Dump& dump) {
                                        line_words(dump.files, filtered)));
 }
 
-void note_listed_services(const std::vector<std::string>& partial, bool has_counts, Dump& dump) {
-  if (std::ranges::any_of(dump.services, &DumpedService::listed))
+void note_listed_services(const std::vector<std::string>& partial, bool has_counts, Swarm& dump) {
+  if (std::ranges::any_of(dump.services, &RunningService::listed))
     dump.not_shown.emplace_back(
         "A list of tasks shows no constraints, spreads, reservations, volumes or updates, so a forecast takes each "
         "running task to be free to move: swarmplan snapshot shows more.");
@@ -224,27 +223,26 @@ void note_listed_services(const std::vector<std::string>& partial, bool has_coun
     dump.not_shown.push_back(
         fmt::format("Not all tasks of {} are listed, so they were left out: docker service ps SERVICE lists them all.",
                     text::enumerate(partial)));
-  if (has_counts && dump.tasks.empty())
+  if (has_counts && dump.other_tasks.empty())
     dump.not_shown.emplace_back("docker service ls does not show where tasks run: docker service ps SERVICE does.");
 }
 
 }  // namespace
 
-void merge_listed_services(Pasted& pasted, Dump& dump) {
+void merge_listed_services(Pasted& pasted, Swarm& dump) {
   apply_commands(pasted, dump);
   if (dump.nodes.empty() && !pasted.tasks.empty()) add_nodes_of_tasks(pasted.tasks, dump);
   if (dump.nodes.empty()) return keep_rows_without_nodes(pasted, dump);
   const std::map<std::string, std::string> nodes = node_ids_by_name(dump);
   std::map<std::string, std::string> services;  // Maps names to ids.
   std::set<std::string> with_tasks;             // The set holds service ids.
-  for (const DumpedService& service : dump.services) services.emplace(service.name, service.id);
-  for (const DumpedTask& task : dump.tasks) with_tasks.insert(task.service);
-  const bool only_listed = dump.tasks.empty();
+  for (const RunningService& service : dump.services) services.emplace(service.name, service.id);
+  for (const Task& task : dump.other_tasks) with_tasks.insert(task.service);
+  const bool only_listed = dump.other_tasks.empty();
   std::vector<std::string> partial, ended;
   std::vector<ReplicaCount> counts;
   const auto by_service = rows_by_service(pasted.tasks);
   dump.services.reserve(dump.services.size() + by_service.size());
-  dump.tasks.reserve(dump.tasks.size() + pasted.tasks.size());
   for (const auto& [name, listed] : by_service) {
     if (services.contains(name) && with_tasks.contains(services[name])) continue;
     if (std::optional<ReplicaCount> count = count_with_dead_slots(listed)) counts.push_back(std::move(*count));
@@ -258,14 +256,14 @@ void merge_listed_services(Pasted& pasted, Dump& dump) {
     if (services.emplace(name, name).second) dump.services.push_back(listed_service(name, rows));
     with_tasks.insert(services[name]);
     for (const ListedTask* row : rows) {
-      DumpedTask& task = dump.tasks.emplace_back(with_node_id(row->task, nodes));
+      Task& task = dump.other_tasks.emplace_back(with_node_id(row->task, nodes));
       task.service = services[name];
-      task.id = fmt::format("{}-{}", task.id, dump.tasks.size());
+      task.id = fmt::format("{}-{}", task.id, dump.other_tasks.size());
     }
   }
   // A service that the table was not asked for must not look like one without tasks.
-  if (only_listed && !dump.tasks.empty())
-    std::erase_if(dump.services, [&](const DumpedService& service) {
+  if (only_listed && !dump.other_tasks.empty())
+    std::erase_if(dump.services, [&](const RunningService& service) {
       if (!with_tasks.contains(service.id)) partial.push_back(service.name);
       return !with_tasks.contains(service.id);
     });

@@ -31,7 +31,7 @@ Location shared_location(const model::Topology& topology) {
 
 }  // namespace
 
-Places places_in_spec(const Dump& dump, const model::PlaceLabels& request) {
+Places places_in_spec(const Swarm& dump, const model::PlaceLabels& request) {
   const layout::Reading spec = layout::read_cluster(request.table, request.file, request.read);
   if (!spec.cluster) {
     const text::Finding& first = spec.findings.front();
@@ -43,7 +43,7 @@ Places places_in_spec(const Dump& dump, const model::PlaceLabels& request) {
   const Location elsewhere = shared_location(topology);
   Places places;
   bool names_a_host = false;
-  for (const DumpedNode& node : dump.nodes) {
+  for (const Node& node : dump.nodes) {
     const std::string name = text::lower_case(node.hostname);
     auto found = by_name.find(name);
     if (found == by_name.end()) found = by_name.find(name.substr(0, name.find('.')));

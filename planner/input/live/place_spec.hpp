@@ -9,6 +9,6 @@ inline bool is_spec_of_places(std::string_view file) { return file.ends_with(".t
 
 /// Finds each node of `dump` by its host name in the spec, whose text is `request.table`. A place has its full name,
 /// as in the labels of a plan. A node that the spec does not name has no zone.
-Places places_in_spec(const Dump& dump, const model::PlaceLabels& request);
+Places places_in_spec(const Swarm& dump, const model::PlaceLabels& request);
 
 }  // namespace planner::live

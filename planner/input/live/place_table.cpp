@@ -192,7 +192,7 @@ std::optional<TableHead> find_head(std::string_view table) {
 /// Finds the nodes by id or host name, else by the host name in any case, else with or without its domain.
 class NodesByName {
  public:
-  explicit NodesByName(const Dump& dump) {
+  explicit NodesByName(const Swarm& dump) {
     for (std::size_t node = 0; node < dump.nodes.size(); ++node) {
       exact_[dump.nodes[node].hostname].push_back(node);
       exact_[dump.nodes[node].id].push_back(node);
@@ -233,7 +233,7 @@ std::size_t column_of_hosts(const TableHead& head, const NodesByName& nodes) {
 }
 
 struct TableReader {
-  const Dump& dump;
+  const Swarm& dump;
   const TableHead& head;
   NodesByName nodes{dump};
   std::size_t hosts = column_of_hosts(head, nodes);
@@ -296,7 +296,7 @@ std::vector<std::string> notes_on_places(std::string_view table) {
   return notes;
 }
 
-Places places_in_table(const Dump& dump, const model::PlaceLabels& request) {
+Places places_in_table(const Swarm& dump, const model::PlaceLabels& request) {
   const auto refused = [&](int line, std::string_view why) {
     return Places{{}, {}, fmt::format("--places {}: {}", request.file, why), line};
   };

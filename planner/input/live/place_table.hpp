@@ -9,14 +9,14 @@
 #include <vector>
 
 #include "planner/base/model/input_files.hpp"
-#include "planner/input/live/dump.hpp"
 #include "planner/input/live/places.hpp"
+#include "planner/input/live/swarm.hpp"
 
 namespace planner::live {
 
 /// Looks up each node of `dump`, the parsed state of the Swarm, in the table. `request` holds the user's options, with
 /// the content of FILE in `request.table`. The result has the places of each node, or an error message with its line.
-Places places_in_table(const Dump& dump, const model::PlaceLabels& request);
+Places places_in_table(const Swarm& dump, const model::PlaceLabels& request);
 
 /// Returns whether the text has the heading line of such a table.
 bool names_places(std::string_view table);

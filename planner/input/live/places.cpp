@@ -58,10 +58,10 @@ constexpr std::size_t kGroup = 0, region = 1, zone = 2, rack = 3;
 bool is_pattern(std::string_view source) { return source.find('{') != std::string_view::npos; }
 
 /// The key as the nodes spell it: in lower case if some node has it so, else in any case. Empty if no node has it.
-std::string_view spelled_key(const Dump& dump, std::string_view key) {
+std::string_view spelled_key(const Swarm& dump, std::string_view key) {
   std::string_view found;
-  for (const DumpedNode& node : dump.nodes)
-    for (const DumpedLabel& label : node.labels) {
+  for (const Node& node : dump.nodes)
+    for (const Label& label : node.labels) {
       if (label.value.empty() || !text::same_word(label.key, key)) continue;
       if (label.key == key) return key;
       found = std::max(found, std::string_view(label.key));
@@ -70,15 +70,15 @@ std::string_view spelled_key(const Dump& dump, std::string_view key) {
 }
 
 /// The value of the label, else that of a label whose key differs only in case.
-std::string_view place_label(const DumpedNode& node, std::string_view key) {
+std::string_view place_label(const Node& node, std::string_view key) {
   if (const std::string_view exact = label_of(node, key); !exact.empty()) return exact;
-  for (const DumpedLabel& label : node.labels)
+  for (const Label& label : node.labels)
     if (!label.value.empty() && text::same_word(label.key, key)) return label.value;
   return {};
 }
 
 /// Chooses the label of the zone first: of datacenter and rack, datacenter is the zone.
-std::vector<PlaceSource> common_sources(const Dump& dump) {
+std::vector<PlaceSource> common_sources(const Swarm& dump) {
   std::map<model::Level, std::string_view> found;
   for (const model::Level level : {model::Level::zone, model::Level::region, model::Level::group, model::Level::rack})
     for (const std::string_view common : common_place_labels(level)) {
@@ -188,7 +188,7 @@ std::span<const std::string_view> common_place_labels(model::Level level) {
   return {};
 }
 
-Places find_places(const Dump& dump, const model::PlaceLabels& request) {
+Places find_places(const Swarm& dump, const model::PlaceLabels& request) {
   Places places;
   if (!request.file.empty()) {
     if (!request.by.empty() || !request.hosts.empty())
@@ -209,7 +209,7 @@ Places find_places(const Dump& dump, const model::PlaceLabels& request) {
   if (!places.error.empty()) return places;
   const bool asked = !request.by.empty();
   if (!asked) places.sources = common_sources(dump);
-  for (const DumpedNode& node : dump.nodes) {
+  for (const Node& node : dump.nodes) {
     Location& location = places.locations.emplace_back();
     std::smatch match;
     const bool named =

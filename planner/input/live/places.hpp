@@ -8,7 +8,7 @@
 
 #include "planner/base/model/input_files.hpp"
 #include "planner/base/model/topology.hpp"
-#include "planner/input/live/dump.hpp"
+#include "planner/input/live/swarm.hpp"
 
 namespace planner::live {
 
@@ -30,7 +30,7 @@ struct Places {
 };
 
 /// Without a request, looks for the labels of `common_place_labels`.
-Places find_places(const Dump& dump, const model::PlaceLabels& request);
+Places find_places(const Swarm& dump, const model::PlaceLabels& request);
 
 /// Keys that name places of a level, the most specific first. The first one that a node has gives the level.
 std::span<const std::string_view> common_place_labels(model::Level level);

@@ -5,14 +5,14 @@
 #include <vector>
 
 #include "planner/base/text/finding.hpp"
-#include "planner/input/live/dump.hpp"
+#include "planner/input/live/swarm.hpp"
 
 namespace planner::live {
 
 struct DumpReading {
-  std::optional<Dump> dump;                // nullopt if there is a finding
+  std::optional<Swarm> dump;               // nullopt if there is a finding
   std::vector<text::Finding> findings;     // invalid-syntax, too-large, or unknown-file: other JSON
-  std::optional<Dump> without_nodes = {};  // if the text has `docker service ls`, and no node and no dump
+  std::optional<Swarm> without_nodes = {};  // if the text has `docker service ls`, and no node and no dump
 };
 
 /// Returns whether these are services, tasks, networks and the like of a Swarm, and no node.

@@ -9,7 +9,7 @@
 #include "planner/base/docker/template.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/input/live/dump_parts.hpp"
-#include "planner/input/live/stack_values.hpp"
+#include "planner/input/live/stack_form.hpp"
 
 namespace planner::live {
 namespace {
@@ -113,60 +113,27 @@ void read_mode(const JsonValue& mode, model::Service& service) {
   if (mode.has("ReplicatedJob")) service.replicas = count_in(mode["ReplicatedJob"]["MaxConcurrent"]);
 }
 
-yaml::YamlValue literal_list(const std::vector<std::string>& texts) {
-  yaml::YamlValue list = yaml::new_sequence();
-  for (const std::string& text : texts) list.items.push_back(literal(text));
-  return list;
-}
-
 yaml::YamlValue mapping_of(const model::Labels& pairs) {
   yaml::YamlValue map = yaml::new_mapping();
   for (const auto& [name, value] : pairs) yaml::add(map, docker::escape_dollars(name), literal(value));
   return map;
 }
 
-/// "10.0.0.1 db" → "db:10.0.0.1"
-yaml::YamlValue read_hosts(const JsonValue& list) {
-  std::vector<std::string> hosts = texts_in(list);
-  for (std::string& host : hosts)
-    if (const std::size_t blank = host.find(' '); blank != std::string::npos)
-      host = host.substr(blank + 1) + ":" + host.substr(0, blank);
-  return literal_list(hosts);
-}
-
-yaml::YamlValue read_ulimits(const JsonValue& list) {
-  yaml::YamlValue limits = yaml::new_mapping();
-  for (const JsonValue& limit : list.items) {
-    yaml::YamlValue& range = yaml::add(limits, docker::escape_dollars(limit["Name"].text), yaml::new_mapping());
-    yaml::add(range, "soft", yaml::new_integer(limit["Soft"].number));
-    yaml::add(range, "hard", yaml::new_integer(limit["Hard"].number));
-  }
-  return limits;
-}
-
-yaml::YamlValue read_other_keys(const JsonValue& container, const JsonValue& log) {
-  constexpr std::pair<const char*, const char*> plain[] = {
-      {"hostname", "Hostname"}, {"stop_signal", "StopSignal"}, {"user", "User"}, {"working_dir", "Dir"}};
-  constexpr std::pair<const char*, const char*> flags[] = {
-      {"init", "Init"}, {"read_only", "ReadOnly"}, {"stdin_open", "OpenStdin"}, {"tty", "TTY"}};
-  yaml::YamlValue keys = yaml::new_mapping(), logging = yaml::new_mapping();
-  for (const auto& [key, name] : plain) add_text(keys, key, container[name].text);
-  for (const auto& [key, name] : flags)
-    if (container[name].number != 0) yaml::add(keys, key, yaml::new_flag(true));
-  yaml::add_if_any(keys, "cap_add", literal_list(texts_in(container["CapabilityAdd"])));
-  yaml::add_if_any(keys, "cap_drop", literal_list(texts_in(container["CapabilityDrop"])));
-  yaml::add_if_any(keys, "dns", literal_list(texts_in(container["DNSConfig"]["Nameservers"])));
-  yaml::add_if_any(keys, "dns_search", literal_list(texts_in(container["DNSConfig"]["Search"])));
-  yaml::add_if_any(keys, "extra_hosts", read_hosts(container["Hosts"]));
-  yaml::add_if_any(keys, "labels", mapping_of(own_labels(container["Labels"])));
-  yaml::add_if_any(keys, "sysctls", mapping_of(pairs_in(container["Sysctls"])));
-  yaml::add_if_any(keys, "ulimits", read_ulimits(container["Ulimits"]));
+/// Only these keys matter to the analysis. known_settings.hpp has all.
+yaml::YamlValue read_other_keys(const JsonValue& container) {
+  yaml::YamlValue keys = yaml::new_mapping();
+  add_text(keys, "hostname", container["Hostname"].text);
   if (const std::int64_t early = container["Healthcheck"]["StartInterval"].number; early > 0)
     add_text(yaml::mapping_in(keys, "healthcheck"), "start_interval", duration_text(early));
-  add_text(logging, "driver", log["Name"].text);
-  yaml::add_if_any(logging, "options", mapping_of(pairs_in(log["Options"])));
-  yaml::add_if_any(keys, "logging", std::move(logging));
   return keys;
+}
+
+model::Mount read_mount(const JsonValue& given) {
+  model::Mount mount{given["Type"].text, given["Source"].text, given["Target"].text, given["ReadOnly"].number != 0};
+  yaml::YamlValue options = yaml::new_mapping();
+  yaml::add_if_any(options, "subpath", given["VolumeOptions"]["Subpath"].text);
+  if (!options.entries.empty()) mount.other_keys.push_back({"volume", {}, std::move(options)});
+  return mount;
 }
 
 void read_container(const JsonValue& container, model::Service& service) {
@@ -177,9 +144,7 @@ void read_container(const JsonValue& container, model::Service& service) {
   if (container["Healthcheck"].is_object()) service.healthcheck = read_healthcheck(container["Healthcheck"]);
   service.stop_grace_period = duration_in(container["StopGracePeriod"]);
   service.volumes.reserve(container["Mounts"].items.size());
-  for (const JsonValue& mount : container["Mounts"].items)
-    service.volumes.push_back(
-        {mount["Type"].text, mount["Source"].text, mount["Target"].text, mount["ReadOnly"].number != 0});
+  for (const JsonValue& mount : container["Mounts"].items) service.volumes.push_back(read_mount(mount));
   service.secrets = read_grants(container["Secrets"], "SecretName");
   service.configs = read_grants(container["Configs"], "ConfigName");
 }
@@ -211,7 +176,7 @@ void read_settings(const JsonValue& spec, model::Service& service) {
   for (const JsonValue& network : task["Networks"].items)
     service.networks.push_back({network["Target"].text, values_in(network["Aliases"])});
   if (const std::string& folder = task["ContainerSpec"]["Dir"].text; !folder.empty()) service.working_dir = folder;
-  service.other_keys = read_other_keys(task["ContainerSpec"], task["LogDriver"]);
+  service.other_keys = read_other_keys(task["ContainerSpec"]);
   read_mode(spec["Mode"], service);
   service.constraints = values_in(placement["Constraints"]);
   for (const JsonValue& preference : placement["Preferences"].items)

@@ -25,37 +25,32 @@ namespace {
 constexpr std::int64_t kSameMoment = 2;  // Two changes that Swarm makes together are at most this many seconds apart.
 
 /// Swarm itself changes a new service once, when it gives it its addresses.
-bool was_updated(const DumpedService& service) {
+bool was_updated(const RunningService& service) {
   return !service.update_state.empty() || service.changed > service.created + kSameMoment;
 }
 
 /// Returns whether the restart policy, rather than an update, created `next` in place of `old`.
-bool is_restart(const DumpedService& service, const DumpedTask& old, const DumpedTask& next) {
+bool is_restart(const RunningService& service, const Task& old, const Task& next) {
   if (old.image != next.image || old.forced != next.forced) return false;
   if (!was_updated(service)) return true;
   if (next.created == 0) return false;  // A table has no exact times.
-  const bool updating = service.update_state == "updating" || service.update_state == "rollback_started";
-  if (next.created > service.changed + kSameMoment && !updating) return true;
+  if (next.created > service.changed + kSameMoment && !service.is_rolling()) return true;
   if (old.created < service.update_started && service.update_started <= next.created) return false;
   // An update shuts the old task down, unless that has ended long before.
-  return old.state != "shutdown" && old.state != "running" && next.created <= old.changed + kSameMoment;
+  return old.phase() != TaskPhase::stopped && !old.is_running() && next.created <= old.changed + kSameMoment;
 }
 
 }  // namespace
 
-bool is_meant_to_run(const DumpedTask& task) {
-  return task.desired != "shutdown" && task.desired != "remove" && task.desired != "complete";
-}
-
-bool may_be_given_up(const DumpedService& service) {
+bool may_be_given_up(const RunningService& service) {
   if (model::is_run_once(service) || (!service.listed && !service.is_global() && service.count() == 0)) return false;
   return service.listed || service.restart_condition() == "none" || service.restart_condition() == "on-failure" ||
          (service.restart && service.restart->max_attempts.value_or(0) > 0);
 }
 
-std::vector<Slot> slots_of(const std::vector<const DumpedTask*>& tasks, bool global) {
+std::vector<Slot> slots_of(const std::vector<const Task*>& tasks, bool global) {
   std::map<std::pair<int, std::string_view>, Slot> by_key;
-  for (const DumpedTask* task : tasks) {
+  for (const Task* task : tasks) {
     const std::string& without_number = global ? task->node : task->id;
     by_key[{task->slot, task->slot > 0 ? std::string_view() : without_number}].push_back(task);
   }
@@ -63,33 +58,27 @@ std::vector<Slot> slots_of(const std::vector<const DumpedTask*>& tasks, bool glo
   for (auto& [key, slot] : by_key) {
     // A table lists the newest first.
     if (slot.size() > 1)
-      std::ranges::stable_sort(slot, std::greater<>(), [](const DumpedTask* task) {
-        return std::tuple(is_meant_to_run(*task), task->created, task->version);
+      std::ranges::stable_sort(slot, std::greater<>(), [](const Task* task) {
+        return std::tuple(task->is_meant_to_run(), task->created, task->version);
       });
     slots.push_back(std::move(slot));
   }
   return slots;
 }
 
-std::map<std::string_view, std::vector<Slot>> slots_by_service(const Dump& dump) {
-  std::map<std::string_view, std::vector<const DumpedTask*>> tasks;
-  for (const DumpedService& service : dump.services)
-    if (may_be_given_up(service)) tasks.try_emplace(service.id);
-  for (const DumpedTask& task : dump.tasks)
-    if (const auto own = tasks.find(task.service); own != tasks.end()) own->second.push_back(&task);
-  std::map<std::string_view, std::vector<Slot>> by_service;
-  for (const DumpedService& service : dump.services)
-    if (may_be_given_up(service)) by_service.emplace(service.id, slots_of(tasks[service.id], service.is_global()));
-  return by_service;
+std::vector<Slot> slots_of(const RunningService& service) {
+  std::vector<const Task*> tasks;
+  for (const Task& task : service.tasks) tasks.push_back(&task);
+  return slots_of(tasks, service.is_global());
 }
 
-int restarts_used(const DumpedService& service, const Slot& slot) {
+int restarts_used(const RunningService& service, const Slot& slot) {
   const double window = service.restart ? docker::parse_docker_duration(*service.restart->window).value_or(0) : 0;
   const std::int64_t started = std::max(slot.front()->started, slot.front()->created);
   int used = 0;
   for (std::size_t i = 1; i < slot.size(); ++i) {
-    const DumpedTask& next = *slot[i - 1];
-    const DumpedTask& old = *slot[i];
+    const Task& next = *slot[i - 1];
+    const Task& old = *slot[i];
     const bool in_window = window == 0 || (next.created > 0 && static_cast<double>(started - next.created) < window);
     if (!in_window || !is_restart(service, old, next)) break;
     ++used;
@@ -99,12 +88,17 @@ int restarts_used(const DumpedService& service, const Slot& slot) {
   return used;
 }
 
-bool is_snapshot(const Dump& dump) {
+bool is_snapshot(const Swarm& dump) {
   return std::ranges::all_of(dump.files, [](const DumpFile& file) { return file.moment > 0; }) && !dump.files.empty();
 }
 
-bool shows_tasks(const Dump& dump) {
-  return !dump.tasks.empty() || (is_snapshot(dump) && std::ranges::any_of(dump.services, may_be_given_up));
+bool has_tasks(const Swarm& dump) {
+  const auto has_some = [](const RunningService& service) { return !service.tasks.empty(); };
+  return !dump.other_tasks.empty() || std::ranges::any_of(dump.services, has_some);
+}
+
+bool shows_tasks(const Swarm& dump) {
+  return has_tasks(dump) || (is_snapshot(dump) && std::ranges::any_of(dump.services, may_be_given_up));
 }
 
 }  // namespace planner::live

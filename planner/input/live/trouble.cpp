@@ -4,7 +4,7 @@
 
 #include <set>
 
-#include "planner/input/live/json_values.hpp"
+#include "planner/input/live/engine_objects.hpp"
 
 namespace planner::live {
 
@@ -13,7 +13,7 @@ Trouble trouble_in(std::span<const std::string> answers) {
   const auto look_at = [&](JsonValue&& object) {
     const std::string& state = object["Status"]["State"].text;
     if (object.has("ServiceID")) {
-      if (state != "running") services.insert(object["ServiceID"].text);
+      if (const Task task = read_task(object); !task.is_running()) services.insert(task.service);
     } else if (state == "down" || state == "disconnected") {
       nodes.insert(object["ID"].text);
     }

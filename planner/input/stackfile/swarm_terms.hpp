@@ -1,6 +1,6 @@
 #pragma once
 // Converts a service as the user wrote it to the form that Swarm stores and `docker service inspect` shows. The
-// simulated scheduler, the capacity check and the command `drift` read only that form, so they treat planned and
+// simulated scheduler and the capacity check read only that form, so they treat planned and
 // running services alike.
 #include <string>
 #include <vector>
@@ -19,12 +19,6 @@ model::Service with_placement(model::Service service, const SwarmNodes& nodes);
 /// service into one service for each zone, each of those gets the original name (Service::part_of) as an alias on every
 /// network.
 std::vector<model::Attachment> attachments_of(const model::Service& service);
-
-/// Applies the conversions of `docker stack deploy`: networks, volumes, secrets and configs get their names in the
-/// Swarm, a command line is split into words, and defaults are written out. `stack` is the service's own stack, which
-/// supplies the name prefix and the top-level definitions. It does not call with_placement, which is applied earlier,
-/// when the Stack is built.
-model::Service as_deployed(const Stack& stack, model::Service service);
 
 /// Describes a number that the analysis depends on, but that a variable sets at deploy time.
 struct DeployTimeValue {

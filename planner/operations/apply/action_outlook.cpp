@@ -39,7 +39,7 @@ class OutlookFinder {
       : present_(present), evaluation_(evaluation), terms_(terms), action_(action) {
     std::vector<std::string> names;
     for (const std::string& id : action.nodes)
-      if (const live::DumpedNode* node = present.find_node(id)) names.push_back(live::name_of(*node));
+      if (const live::Node* node = present.find_node(id)) names.push_back(live::name_of(*node));
     std::ranges::sort(names);
     nodes_ = text::enumerate(names);
   }
@@ -49,7 +49,7 @@ class OutlookFinder {
       add_effect(*action_.change);
     else
       outlook_.risks = risks_beyond_tasks(present_, evaluation_, terms_, action_.nodes);
-    for (const auto& [name, service] : present_.swarm.services)
+    for (const live::RunningService& service : present_.swarm.services)
       if (loses_task(service)) add_service(service);
     for (const Store& store : find_stores(present_, evaluation_)) add_store(store);
     // The target of a migration may have services that are still to be deployed.
@@ -63,10 +63,10 @@ class OutlookFinder {
   }
 
   void add_effect(const NodeChange& change);
-  bool loses_task(const deploy::RunningService& service) const;
+  bool loses_task(const live::RunningService& service) const;
   application::Outcome outcome_of(const Part& part, const std::vector<std::string>& services) const;
   bool loses_last_replica(const ServiceMoves& moves) const;
-  void add_service(const deploy::RunningService& service);
+  void add_service(const live::RunningService& service);
   bool loses_unmounted_data(const Part& part) const;
   void add_data(const ServiceMoves& moves);
   void add_restarts(const ServiceMoves& moves, const UpdateRules& rules);
@@ -109,12 +109,13 @@ void OutlookFinder::add_effect(const NodeChange& change) {
              "First see that a task on another node serves.");
 }
 
-bool OutlookFinder::loses_task(const deploy::RunningService& service) const {
-  const auto is_hit = [&](const deploy::Task& task) {
+bool OutlookFinder::loses_task(const live::RunningService& service) const {
+  const auto is_hit = [&](const live::Task& task) {
     if (!action_.nodes.contains(task.node) || !occupies_node(present_, task)) return false;
     if (!action_.change || action_.drains()) return true;
-    const migration::NodeState next = after_change({present_.swarm.find_node(task.node)->attributes}, *action_.change);
-    return !docker::may_run(next.attributes, docker::read_placement(service.service.constraints).constraints);
+    const migration::NodeState next =
+        after_change({live::attributes_of(*present_.swarm.find_node(task.node))}, *action_.change);
+    return !docker::may_run(next.attributes, docker::read_placement(service.constraints).constraints);
   };
   return std::ranges::any_of(service.tasks, is_hit);
 }
@@ -122,7 +123,7 @@ bool OutlookFinder::loses_task(const deploy::RunningService& service) const {
 application::Outcome OutlookFinder::outcome_of(const Part& part, const std::vector<std::string>& services) const {
   std::set<std::string> without_tasks = action_.nodes;
   for (const std::string& name : services)
-    for (const deploy::Task& task : present_.swarm.services.at(name).tasks)
+    for (const live::Task& task : present_.swarm.find_service(name)->tasks)
       if (task.is_live() && !is_up(present_, task)) without_tasks.insert(task.node);
   failure::Failure failure = failure::read_failure(evaluation_.cluster().topology, {}).failure;
   for (const auto& [id, node] : evaluation_.node_with_id) {
@@ -138,17 +139,17 @@ bool OutlookFinder::loses_last_replica(const ServiceMoves& moves) const {
   if (moves.requirement == ServiceRequirement::optional) return false;
   if (moves.requirement == ServiceRequirement::member && evaluation_.application.parts[moves.part].is_member())
     return false;
-  const auto stays_up = [&](const deploy::Task& task) {
+  const auto stays_up = [&](const live::Task& task) {
     return is_up(present_, task) && !action_.nodes.contains(task.node);
   };
   return std::ranges::none_of(evaluation_.moves, [&](const ServiceMoves& each) {
-    const deploy::RunningService* service = each.part == moves.part ? present_.swarm.find_service(each.name) : nullptr;
+    const live::RunningService* service = each.part == moves.part ? present_.swarm.find_service(each.name) : nullptr;
     return service != nullptr && std::ranges::any_of(service->tasks, stays_up);
   });
 }
 
-void OutlookFinder::add_service(const deploy::RunningService& service) {
-  const std::string& name = service.name();
+void OutlookFinder::add_service(const live::RunningService& service) {
+  const std::string& name = service.name;
   outlook_.stopped.insert(name);
   const ServiceMoves* found = evaluation_.moves_of(name);
   if (found == nullptr || found->requirement == ServiceRequirement::job) {
@@ -266,7 +267,7 @@ void OutlookFinder::add_absent_services(const migration::Side& spec) {
   for (const model::Service& service : spec.cluster.services) {
     const std::string name = model::name_in_swarm(spec.cluster, service.name);
     const bool is_declared = members.contains(service.name) || !service.label(model::kDataLabel).empty();
-    if (is_declared && !present_.swarm.services.contains(name))
+    if (is_declared && present_.swarm.find_service(name) == nullptr)
       add_risk("missing:" + name,
                fmt::format("The Swarm has no service {}, so what {} declares about its data has no effect.", name,
                            spec.file),
@@ -277,8 +278,8 @@ void OutlookFinder::add_absent_services(const migration::Side& spec) {
 }  // namespace
 
 bool is_up(const Present& present, const Member& member) {
-  const deploy::RunningService* service = present.swarm.find_service(member.service);
-  return service != nullptr && std::ranges::any_of(service->tasks, [&](const deploy::Task& task) {
+  const live::RunningService* service = present.swarm.find_service(member.service);
+  return service != nullptr && std::ranges::any_of(service->tasks, [&](const live::Task& task) {
            return task.id == member.task && is_up(present, task);
          });
 }

@@ -67,7 +67,7 @@ void add_risks_of_spec(const Present& present, const migration::Side& spec, cons
   const application::Application application = failure::find_application(spec.cluster, spec.stack);
   Outage outage = outage_of(spec.cluster, application, machines);
   for (const model::NodeIndex index : topology.nodes.indices())
-    if (const live::DumpedNode* node = present.find_node(topology.nodes[index].id)) {
+    if (const live::Node* node = present.find_node(topology.nodes[index].id)) {
       outage.before.down[index] = live::is_down(*node);
       outage.after.down[index] = live::is_down(*node) || node_ids.contains(node->id);
     }

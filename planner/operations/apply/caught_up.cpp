@@ -54,24 +54,23 @@ bool names_as_used(const model::Service& user, const model::Service& used) {
   return text::is_listed(used.name, names) || (user.stack == used.stack && text::is_listed(used.key(), names));
 }
 
-bool is_behind_proxy(const deploy::Swarm& swarm, const model::Service& service, std::string_view recipe, int distance) {
+bool is_behind_proxy(const live::Swarm& swarm, const model::Service& service, std::string_view recipe, int distance) {
   if (distance == 0) {
     const std::optional<stackfile::RecipeCopy> copy = stackfile::recipe_copy_of(service);
     return copy && copy->recipe->name == recipe;
   }
-  return std::ranges::any_of(swarm.services, [&](const auto& each) {
-    const model::Service& user = each.second.service;
+  return std::ranges::any_of(swarm.services, [&](const model::Service& user) {
     return names_as_used(user, service) && is_behind_proxy(swarm, user, recipe, distance - 1);
   });
 }
 
 }  // namespace
 
-const MemberTest* test_of_member(const Present& present, const deploy::RunningService& member) {
+const MemberTest* test_of_member(const Present& present, const live::RunningService& member) {
   for (const KindOfMember& kind : kinds_of_members()) {
     const auto is_its_variable = [&](const model::Pair& each) { return *each.name == kind.variable; };
-    if (std::ranges::any_of(member.service.env, is_its_variable) &&
-        is_behind_proxy(present.swarm, member.service, kind.recipe, kind.distance))
+    if (std::ranges::any_of(member.env, is_its_variable) &&
+        is_behind_proxy(present.swarm, member, kind.recipe, kind.distance))
       return &kind.test;
   }
   return nullptr;

@@ -17,6 +17,6 @@ struct MemberTest {
 };
 
 /// Returns null if the service is not a member in a copy of a recipe.
-const MemberTest* test_of_member(const Present& present, const deploy::RunningService& member);
+const MemberTest* test_of_member(const Present& present, const live::RunningService& member);
 
 }  // namespace planner::apply

@@ -8,29 +8,35 @@
 #include "planner/analysis/failure/application_after.hpp"
 #include "planner/commands/pipeline/find_hazards.hpp"
 #include "planner/input/live/live_cluster.hpp"
-#include "planner/input/live/read_dump.hpp"
 #include "planner/operations/steps/beside_spec.hpp"
 
 namespace planner::apply {
 namespace {
 
 /// The evaluator looks for a second active node, so one of these nodes stands for all of them.
-void count_as_one_node(const std::set<std::string>& ids, live::Dump& dump) {
+void count_as_one_node(const std::set<std::string>& ids, live::Swarm& dump) {
   bool is_first = true;
-  for (live::DumpedNode& node : dump.nodes)
+  for (live::Node& node : dump.nodes)
     if (ids.contains(node.id) && node.availability != "drain")
       node.availability = std::exchange(is_first, false) ? "active" : "pause";
 }
 
-pipeline::Opened open_present(const Present& present, const Terms& terms, const std::set<std::string>& to_drain) {
-  live::DumpReading reading = live::read_dump(snapshot_of(present), "swarm");
-  if (!reading.dump) return {std::nullopt, std::move(reading.findings), {}};
-  count_as_one_node(to_drain, *reading.dump);
-  if (terms.spec == nullptr) return pipeline::open_dump(std::move(*reading.dump), terms.inputs);
-  return pipeline::open_beside_spec(std::move(*reading.dump), terms.spec->cluster, terms.inputs);
+/// A report never has the values of variables, and its messages may quote what it has.
+void withhold_values(live::Swarm& swarm) {
+  for (live::RunningService& service : swarm.services)
+    for (model::Pair& variable : service.env) variable.value = {};
 }
 
-std::map<std::string, model::NodeIndex> nodes_by_id(const live::Dump& dump, const model::Topology& topology) {
+pipeline::Opened open_present(const Present& present, const Terms& terms, const std::set<std::string>& to_drain) {
+  live::Swarm swarm = present.swarm;
+  swarm.file = "swarm";
+  withhold_values(swarm);
+  count_as_one_node(to_drain, swarm);
+  if (terms.spec == nullptr) return pipeline::open_dump(std::move(swarm), terms.inputs);
+  return pipeline::open_beside_spec(std::move(swarm), terms.spec->cluster, terms.inputs);
+}
+
+std::map<std::string, model::NodeIndex> nodes_by_id(const live::Swarm& dump, const model::Topology& topology) {
   std::map<std::string, model::NodeIndex> by_name, by_id;
   for (const model::NodeIndex node : topology.nodes.indices()) by_name.emplace(topology.nodes[node].id, node);
   const std::vector<std::string> names = live::node_names(dump);

@@ -12,7 +12,7 @@ namespace planner::apply {
 /// Answers for one service. All arguments must outlive this object.
 class UpdateRules {
  public:
-  UpdateRules(const Present& present, const Terms& terms, const deploy::RunningService& service,
+  UpdateRules(const Present& present, const Terms& terms, const live::RunningService& service,
               const failure::ServiceMoves& moves)
       : terms_(terms), service_(service), moves_(moves), count_(count_tasks(present, service)) {}
 
@@ -36,7 +36,7 @@ class UpdateRules {
   bool can_move_all() const;
 
   const Terms& terms_;
-  const deploy::RunningService& service_;
+  const live::RunningService& service_;
   const failure::ServiceMoves& moves_;
   TaskCount count_;
 };

@@ -11,16 +11,16 @@
 namespace planner::apply {
 
 /// Returns a Swarm that has only the nodes, with their labels after the changes.
-deploy::Swarm relabelled_nodes(const deploy::Swarm& swarm, const LabelChanges& changes);
+live::Swarm relabelled_nodes(const live::Swarm& swarm, const LabelChanges& changes);
 
 /// Returns the data of a running service, with what the spec declares about it.
-deploy::ServiceData data_of(const deploy::RunningService& service, const Terms& terms);
+deploy::ServiceData data_of(const live::RunningService& service, const Terms& terms);
 
 /// Returns the labels of the spec that pin data. A running service counts in place of the spec's.
-std::vector<stackfile::CustomLabel> find_pins(const deploy::Swarm& swarm, const Terms& terms);
+std::vector<stackfile::CustomLabel> find_pins(const live::Swarm& swarm, const Terms& terms);
 
 /// Returns the nodes that have the pin against the spec.
-deploy::Nodes wrong_holders(const Present& present, const stackfile::CustomLabel& pin);
+live::Nodes wrong_holders(const Present& present, const stackfile::CustomLabel& pin);
 
 /// Returns the risks for data, also those that the user has allowed.
 std::vector<Problem> risks_for_data(const Present& present, const Terms& terms, const LabelChanges& changes);

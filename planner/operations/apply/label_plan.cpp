@@ -15,8 +15,8 @@ namespace {
 
 using NodeLabel = model::Labels::value_type;
 
-bool fits(const docker::NodeAttributes& node, const deploy::RunningService& service) {
-  return docker::may_run(node, docker::read_placement(service.service.constraints).constraints);
+bool fits(const docker::NodeAttributes& node, const live::RunningService& service) {
+  return docker::may_run(node, docker::read_placement(service.constraints).constraints);
 }
 
 docker::NodeAttributes attributes_after(docker::NodeAttributes node, const NodeChange& change) {
@@ -24,23 +24,23 @@ docker::NodeAttributes attributes_after(docker::NodeAttributes node, const NodeC
   return node;
 }
 
-bool changes_existing_label(const deploy::Node& node, const NodeChange& change) {
+bool changes_existing_label(const live::Node& node, const NodeChange& change) {
   return !change.remove.empty() || std::ranges::any_of(change.add, [&](const NodeLabel& label) {
-    return std::ranges::count(node.attributes.labels, label.first, &NodeLabel::first) > 0;
+    return std::ranges::count(node.labels, label.first, &live::Label::key) > 0;
   });
 }
 
-void add_steps(const deploy::Swarm& swarm, const LabelChanges& changes, std::vector<LabelStep>& steps) {
-  for (const deploy::Node& node : swarm.nodes) {
+void add_steps(const live::Swarm& swarm, const LabelChanges& changes, std::vector<LabelStep>& steps) {
+  for (const live::Node& node : swarm.nodes) {
     const auto found = changes.find(node.id);
     if (found == changes.end()) continue;
     const NodeChange& change = found->second;
     if (change.add.empty() && change.remove.empty()) continue;
-    const docker::NodeAttributes after = attributes_after(node.attributes, change);
-    const bool is_noticed = std::ranges::any_of(swarm.services, [&](const auto& each) {
-      return fits(node.attributes, each.second) != fits(after, each.second);
+    const docker::NodeAttributes before = live::attributes_of(node), after = attributes_after(before, change);
+    const bool is_noticed = std::ranges::any_of(swarm.services, [&](const live::RunningService& service) {
+      return fits(before, service) != fits(after, service);
     });
-    steps.push_back({node.id, node.name, change, !is_noticed && !changes_existing_label(node, change)});
+    steps.push_back({node.id, node.hostname, change, !is_noticed && !changes_existing_label(node, change)});
   }
 }
 
@@ -49,13 +49,13 @@ struct Rounds {
   LabelChanges others, pins_removed = {}, pins_added = {};
 
   /// A pin also leaves a node that the spec does not know.
-  void move_pin(const stackfile::CustomLabel& pin, const deploy::Nodes& holders) {
-    for (const deploy::Node* holder : holders) {
+  void move_pin(const stackfile::CustomLabel& pin, const live::Nodes& holders) {
+    for (const live::Node* holder : holders) {
       std::erase(others[holder->id].remove, pin.key);
       pins_removed[holder->id].remove.push_back(pin.key);
     }
     for (auto& [id, change] : others) {
-      const bool is_holder = std::ranges::count(holders, id, &deploy::Node::id) > 0;
+      const bool is_holder = std::ranges::count(holders, id, &live::Node::id) > 0;
       const auto label = std::ranges::find(change.add, pin.key, &NodeLabel::first);
       if (label == change.add.end() || (!is_holder && label->second != pin.value)) continue;
       pins_added[id].add.push_back(*label);
@@ -68,7 +68,7 @@ struct Rounds {
 std::vector<LabelStep> steps_for(const Present& present, const Terms& terms, LabelChanges changes) {
   Rounds rounds{std::move(changes)};
   for (const stackfile::CustomLabel& pin : find_pins(present.swarm, terms))
-    if (const deploy::Nodes holders = wrong_holders(present, pin); !holders.empty()) rounds.move_pin(pin, holders);
+    if (const live::Nodes holders = wrong_holders(present, pin); !holders.empty()) rounds.move_pin(pin, holders);
   std::vector<LabelStep> steps;
   add_steps(present.swarm, rounds.others, steps);
   std::stable_partition(steps.begin(), steps.end(),
@@ -92,7 +92,7 @@ LabelChanges sum_of(const std::vector<LabelStep>& steps) {
 std::vector<Problem> not_meant(std::vector<Problem> problems, const Present& present, Terms terms,
                                std::vector<std::string>& notes) {
   std::set<std::string> stacks;
-  for (const auto& [name, service] : present.swarm.services) stacks.insert(service.stack());
+  for (const live::RunningService& service : present.swarm.services) stacks.insert(service.stack);
   for (const model::StackSource& stack : terms.spec->cluster.stacks) stacks.insert(stack.name);
   stacks.insert(terms.spec->stack.name);
   terms.request.allowed = deploy::meant_allowances(terms.request.allowed, problems, stacks, notes);
@@ -105,17 +105,17 @@ Problem interruption_of(const std::string& service, std::string message, std::st
 }
 
 void add_stranded(const Present& present, const LabelChanges& changes, std::vector<Problem>& risks) {
-  const deploy::Swarm after = relabelled_nodes(present.swarm, changes);
-  for (const auto& [name, running] : present.swarm.services)
-    if (std::ranges::any_of(running.tasks, [&](const deploy::Task& task) { return is_up(present, task); }) &&
-        std::ranges::count(risks, name, &Problem::service) == 0 &&
-        !deploy::fitting_nodes(present.swarm, running.service).empty() &&
-        deploy::fitting_nodes(after, running.service).empty())
-      risks.push_back(interruption_of(name, fmt::format("With the new labels, no node could run {}.", name),
+  const live::Swarm after = relabelled_nodes(present.swarm, changes);
+  for (const live::RunningService& running : present.swarm.services)
+    if (std::ranges::any_of(running.tasks, [&](const live::Task& task) { return is_up(present, task); }) &&
+        std::ranges::count(risks, running.name, &Problem::service) == 0 &&
+        !live::fitting_nodes(present.swarm, running).empty() && live::fitting_nodes(after, running).empty())
+      risks.push_back(interruption_of(running.name,
+                                      fmt::format("With the new labels, no node could run {}.", running.name),
                                       "First deploy it with constraints that the new labels meet too."));
 }
 
-bool has_data_in_mounts(const deploy::RunningService& service, const Terms& terms) {
+bool has_data_in_mounts(const live::RunningService& service, const Terms& terms) {
   const deploy::ServiceData data = data_of(service, terms);
   return !data.stored.mounts.empty() && !data.kept.unmounted;
 }
@@ -127,8 +127,8 @@ void add_risks_of_outlook(const Present& present, const Terms& terms, const Outl
   for (const Problem& risk : outlook.risks) {
     if (risk.allow.empty()) continue;
     const std::string& what = risk.allow.front();
-    const deploy::RunningService* service = present.swarm.find_service(what.substr(what.find(':') + 1));
-    if (service != nullptr && what == service->name())
+    const live::RunningService* service = present.swarm.find_service(what.substr(what.find(':') + 1));
+    if (service != nullptr && what == service->name)
       risks.push_back(interruption_of(what, risk.message, risk.fix));
     else if (service == nullptr || !what.starts_with("data:") || !has_data_in_mounts(*service, terms))
       risks.push_back(risk);
@@ -147,7 +147,7 @@ void add_risks_of_outlook(const Present& present, const Terms& terms, const Outl
 LabelPlan plan_labels(const Present& present, const Terms& terms) {
   if (std::optional<Problem> problem = deploy::other_swarm(terms.request, present.swarm))
     return {.refusals = {std::move(*problem)}};
-  LabelTargets targets = find_label_targets(present.nodes, *terms.spec);
+  LabelTargets targets = find_label_targets(present.swarm, *terms.spec);
   LabelPlan plan{targets.count, {}, std::move(targets.problems), std::move(targets.notes)};
   if (!plan.refusals.empty()) return plan;
   plan.steps = steps_for(present, terms, std::move(targets.changes));
@@ -167,14 +167,12 @@ LabelPlan plan_labels(const Present& present, const Terms& terms) {
 
 std::set<std::string> stopped_by(const Present& present, const LabelStep& step) {
   std::set<std::string> names;
-  const deploy::Node* node = present.swarm.find_node(step.node);
+  const live::Node* node = present.swarm.find_node(step.node);
   if (node == nullptr) return names;
-  const docker::NodeAttributes after = attributes_after(node->attributes, step.change);
-  const auto is_there = [&](const deploy::Task& task) {
-    return task.node == step.node && occupies_node(present, task);
-  };
-  for (const auto& [name, service] : present.swarm.services)
-    if (std::ranges::any_of(service.tasks, is_there) && !fits(after, service)) names.insert(name);
+  const docker::NodeAttributes after = attributes_after(live::attributes_of(*node), step.change);
+  const auto is_there = [&](const live::Task& task) { return task.node == step.node && occupies_node(present, task); };
+  for (const live::RunningService& service : present.swarm.services)
+    if (std::ranges::any_of(service.tasks, is_there) && !fits(after, service)) names.insert(service.name);
   return names;
 }
 

@@ -11,23 +11,23 @@ namespace planner::apply {
 namespace {
 
 /// drift::match_nodes prefers a node that is not down. Here only a Ready one counts.
-live::Dump with_others_down(live::Dump dump) {
-  for (live::DumpedNode& node : dump.nodes) {
+live::Swarm with_others_down(live::Swarm dump) {
+  for (live::Node& node : dump.nodes) {
     if (!is_ready(node)) node.state = "down";
-    if (node.manager) node.manager = live::DumpedManager();
+    if (node.manager) node.manager = live::RaftMember();
   }
   return dump;
 }
 
 class TargetFinder {
  public:
-  TargetFinder(const live::Dump& dump, const migration::Side& spec)
+  TargetFinder(const live::Swarm& dump, const migration::Side& spec)
       : dump_(dump),
         spec_(spec),
         topology_(spec.cluster.topology),
         matched_(drift::match_nodes(topology_, with_others_down(dump))),
         scaled_(topology_.pools.size(), 0) {
-    for (const live::DumpedNode& node : dump.nodes)
+    for (const live::Node& node : dump.nodes)
       if (is_ready(node))
         ready_[node.hostname].push_back(node.id);
       else
@@ -62,7 +62,7 @@ class TargetFinder {
   }
 
   void add_named(const drift::RunningNode& running) {
-    const live::DumpedNode& node = dump_.nodes[running.number];
+    const live::Node& node = dump_.nodes[running.number];
     const std::string& name = topology_.nodes[*running.node].id;
     const std::vector<std::string>&ready = ready_[name], &gone = gone_[name];
     ids_[running.name] = node.id;
@@ -76,7 +76,7 @@ class TargetFinder {
   }
 
   void add_unnamed(const drift::RunningNode& running) {
-    const live::DumpedNode& node = dump_.nodes[running.number];
+    const live::Node& node = dump_.nodes[running.number];
     const std::vector<model::PoolIndex> pools = drift::scaling_pools_of(topology_, node);
     if (pools.empty()) {
       found_.notes.push_back(
@@ -117,7 +117,7 @@ class TargetFinder {
     }
   }
 
-  const live::Dump& dump_;
+  const live::Swarm& dump_;
   const migration::Side& spec_;
   const model::Topology& topology_;
   const drift::MatchedNodes matched_;
@@ -129,7 +129,7 @@ class TargetFinder {
 
 }  // namespace
 
-LabelTargets find_label_targets(const live::Dump& nodes, const migration::Side& spec) {
+LabelTargets find_label_targets(const live::Swarm& nodes, const migration::Side& spec) {
   return TargetFinder(nodes, spec).find();
 }
 

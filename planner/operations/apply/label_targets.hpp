@@ -21,6 +21,6 @@ struct LabelTargets {
   std::vector<std::string> notes = {};
 };
 
-LabelTargets find_label_targets(const live::Dump& nodes, const migration::Side& spec);
+LabelTargets find_label_targets(const live::Swarm& nodes, const migration::Side& spec);
 
 }  // namespace planner::apply

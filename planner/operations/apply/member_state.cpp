@@ -10,7 +10,7 @@
 #include <sstream>
 #include <vector>
 
-#include "planner/operations/deploy/spec_json.hpp"
+#include "planner/input/live/spec_json.hpp"
 
 namespace planner::apply {
 namespace {
@@ -41,23 +41,23 @@ std::string fault_of_lag(std::int64_t bytes) {
 }
 
 /// Returns null if Patroni's list has no such member.
-const deploy::Spec* patroni_member(const deploy::Spec& cluster, const char* key, const std::string& value) {
-  for (const deploy::Spec& each : deploy::list_at(cluster, "members"))
-    if (deploy::text_at(each, key) == value) return &each;
+const live::Spec* patroni_member(const live::Spec& cluster, const char* key, const std::string& value) {
+  for (const live::Spec& each : live::list_at(cluster, "members"))
+    if (live::text_at(each, key) == value) return &each;
   return nullptr;
 }
 
 /// The list comes from etcd, and may be some seconds old. So the server's own answer counts where it has one.
-std::string fault_of_standby(const deploy::Spec& own, const deploy::Spec& listed, const deploy::Spec& leader) {
-  if (deploy::text_at(own, "replication_state") != "streaming") return "it does not stream from the primary";
-  const std::int64_t timeline = deploy::number_at(own, "timeline"), newest = deploy::number_at(leader, "timeline");
+std::string fault_of_standby(const live::Spec& own, const live::Spec& listed, const live::Spec& leader) {
+  if (live::text_at(own, "replication_state") != "streaming") return "it does not stream from the primary";
+  const std::int64_t timeline = live::number_at(own, "timeline"), newest = live::number_at(leader, "timeline");
   if (timeline != newest) return fmt::format("it is on timeline {}, and the primary on {}", timeline, newest);
-  if (!deploy::at(listed, "lag").is_number()) return "Patroni does not know its lag";
+  if (!live::at(listed, "lag").is_number()) return "Patroni does not know its lag";
   for (const std::string tag : {"nosync", "nofailover"})
-    if (deploy::at(listed, "tags/" + tag) == true) return "it has the tag " + tag;
+    if (live::at(listed, "tags/" + tag) == true) return "it has the tag " + tag;
   const std::int64_t unreplayed =
-      deploy::number_at(own, "xlog/received_location") - deploy::number_at(own, "xlog/replayed_location");
-  return fault_of_lag(deploy::number_at(listed, "lag") + std::max<std::int64_t>(unreplayed, 0));
+      live::number_at(own, "xlog/received_location") - live::number_at(own, "xlog/replayed_location");
+  return fault_of_lag(live::number_at(listed, "lag") + std::max<std::int64_t>(unreplayed, 0));
 }
 
 /// Maps the flags in Sentinel's lists to the addresses that have them. A healthy entry has only its role as a flag.
@@ -102,20 +102,20 @@ std::string fault_of_redis_server(StatusFields own, StatusFields primary) {
 std::string fault_of_patroni(const std::string& output) {
   const OutputLines lines = lines_of_output(output);
   if (lines.size() != 2) return "Patroni's answer cannot be read";
-  const deploy::Spec own = deploy::parse_spec(lines.front()), cluster = deploy::parse_spec(lines.back());
-  if (const std::string state = deploy::text_at(own, "state"); state != "running")
+  const live::Spec own = live::parse_spec(lines.front()), cluster = live::parse_spec(lines.back());
+  if (const std::string state = live::text_at(own, "state"); state != "running")
     return "its server is " + (state.empty() ? "in an unknown state" : state);
-  if (deploy::at(cluster, "pause") == true) return "Patroni is paused, so it would not fail over";
-  const deploy::Spec* leader = patroni_member(cluster, "role", "leader");
-  const deploy::Spec* listed = patroni_member(cluster, "name", deploy::text_at(own, "patroni/name"));
+  if (live::at(cluster, "pause") == true) return "Patroni is paused, so it would not fail over";
+  const live::Spec* leader = patroni_member(cluster, "role", "leader");
+  const live::Spec* listed = patroni_member(cluster, "name", live::text_at(own, "patroni/name"));
   if (leader == nullptr) return "the cluster has no leader";
   if (listed == nullptr) return "Patroni does not list it";
-  if (listed == leader && deploy::text_at(own, "role") != "primary") return "it leads, but is not promoted yet";
+  if (listed == leader && live::text_at(own, "role") != "primary") return "it leads, but is not promoted yet";
   if (listed != leader)
     if (std::string fault = fault_of_standby(own, *listed, *leader); !fault.empty()) return fault;
-  const deploy::Spec* standby = patroni_member(cluster, "role", "sync_standby");
+  const live::Spec* standby = patroni_member(cluster, "role", "sync_standby");
   if (standby == nullptr) standby = patroni_member(cluster, "role", "quorum_standby");
-  const bool has_standby = standby != nullptr && deploy::text_at(*standby, "state") == "streaming";
+  const bool has_standby = standby != nullptr && live::text_at(*standby, "state") == "streaming";
   return has_standby ? "" : "the cluster has no synchronous standby";
 }
 

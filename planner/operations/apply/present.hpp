@@ -6,32 +6,26 @@
 #include <string>
 #include <vector>
 
-#include "planner/input/live/dump.hpp"
-#include "planner/operations/deploy/swarm.hpp"
+#include "planner/input/live/node_room.hpp"
+#include "planner/input/live/read_swarm.hpp"
 
 namespace planner::apply {
 
 struct Present {
-  deploy::SwarmAnswers answers;
-  deploy::Swarm swarm;
-  /// It has only the nodes, with their states and their votes.
-  live::Dump nodes;
-  /// Maps each ID and each host name to an index into those nodes.
+  live::Swarm swarm;
+  /// Maps each ID and each host name to an index into its nodes.
   std::map<std::string, std::size_t> node_index;
 
   /// Takes an ID or a host name. Of several nodes with one name, it means one that is ready, or else a manager.
-  const live::DumpedNode* find_node(const std::string& name) const;
+  const live::Node* find_node(const std::string& name) const;
   bool is_ready(const std::string& node_id) const;
 };
 
 /// Returns nullopt if an answer is not what a manager gives.
-std::optional<Present> read_present(deploy::SwarmAnswers answers);
+std::optional<Present> read_present(const live::SwarmAnswers& answers);
 
-/// Returns the text that `--live` would have read.
-std::string snapshot_of(const Present& present);
-
-inline bool is_ready(const live::DumpedNode& node) { return node.state == "ready"; }
-inline bool can_vote(const live::DumpedNode& node) { return node.manager && node.manager->reachability == "reachable"; }
+inline bool is_ready(const live::Node& node) { return node.state == "ready"; }
+inline bool can_vote(const live::Node& node) { return node.manager && node.manager->reachability == "reachable"; }
 
 /// The tasks of one service, whatever their spec.
 struct TaskCount {
@@ -42,13 +36,13 @@ struct TaskCount {
   int outdated = 0;
 };
 
-TaskCount count_tasks(const Present& present, const deploy::RunningService& service);
+TaskCount count_tasks(const Present& present, const live::RunningService& service);
 
 /// Returns true if the task runs on a ready node, and is meant to go on.
-bool is_up(const Present& present, const deploy::Task& task);
+bool is_up(const Present& present, const live::Task& task);
 
 /// Returns true if the task has a container on its node, or is about to get one.
-bool occupies_node(const Present& present, const deploy::Task& task);
+bool occupies_node(const Present& present, const live::Task& task);
 
 /// What `docker info` says on one machine.
 struct EngineState {

@@ -10,7 +10,7 @@
 namespace planner::apply {
 namespace {
 
-void check_node(const live::DumpedNode& node, std::vector<Problem>& problems) {
+void check_node(const live::Node& node, std::vector<Problem>& problems) {
   if (is_ready(node) && (!node.manager || can_vote(node))) return;
   const std::string& name = live::name_of(node);
   problems.push_back({"",
@@ -22,13 +22,13 @@ void check_node(const live::DumpedNode& node, std::vector<Problem>& problems) {
                       {"missing:" + name}});
 }
 
-void check_tasks(const Present& present, const deploy::RunningService& service, const Terms& terms,
+void check_tasks(const Present& present, const live::RunningService& service, const Terms& terms,
                  const Expectation& expected, std::vector<Problem>& problems) {
-  const std::string& name = service.name();
+  const std::string& name = service.name;
   const TaskCount count = count_tasks(present, service);
   const auto found = expected.had.find(name);
   int had = found == expected.had.end() ? 0 : found->second;
-  if (!service.service.is_global()) had = std::min(had, count.wanted);
+  if (!service.is_global()) had = std::min(had, count.wanted);
 
   const bool may_be_incomplete = terms.allows("missing:" + name);
   int needed = may_be_incomplete ? 0 : count.wanted;
@@ -59,14 +59,17 @@ std::set<std::string> dispensable_services(const Evaluation& evaluation) {
 
 std::vector<Problem> find_unsettled(const Present& present, const Terms& terms, const Expectation& expected) {
   std::vector<Problem> problems;
-  if (const std::string why = live::why_repair_first(present.nodes); !why.empty())
+  if (const std::string why = live::why_repair_first(present.swarm); !why.empty())
     problems.push_back({"", "The list of managers is misleading: " + why});
-  for (const live::DumpedNode& node : present.nodes.nodes)
+  for (const live::Node& node : present.swarm.nodes)
     if (!expected.down.contains(node.id) && !expected.away.contains(node.id)) check_node(node, problems);
-  for (const auto& [name, service] : present.swarm.services) {
-    if (model::is_run_once(service.service) || expected.dispensable.contains(name)) continue;
+  for (const live::RunningService& service : present.swarm.services) {
+    if (model::is_run_once(service) || expected.dispensable.contains(service.name)) continue;
     if (service.is_rolling())
-      problems.push_back({name, name + " is being updated.", "Wait until the update has ended.", {"missing:" + name}});
+      problems.push_back({service.name,
+                          service.name + " is being updated.",
+                          "Wait until the update has ended.",
+                          {"missing:" + service.name}});
     check_tasks(present, service, terms, expected, problems);
   }
   return not_allowed(std::move(problems), terms);
@@ -75,28 +78,29 @@ std::vector<Problem> find_unsettled(const Present& present, const Terms& terms, 
 std::vector<Problem> find_leftovers(const Present& present, const std::set<std::string>& node_ids,
                                     const std::set<std::string>& services) {
   std::vector<Problem> problems;
-  for (const auto& [name, service] : present.swarm.services) {
-    const auto task = std::ranges::find_if(service.tasks, [&](const deploy::Task& each) {
+  for (const live::RunningService& service : present.swarm.services) {
+    const auto task = std::ranges::find_if(service.tasks, [&](const live::Task& each) {
       return node_ids.contains(each.node) && present.is_ready(each.node) && occupies_node(present, each);
     });
-    if (task != service.tasks.end() && services.contains(name))
-      problems.push_back({name,
-                          fmt::format("{} still runs on {}.", name, live::name_of(*present.find_node(task->node))),
-                          "This shows its tasks: docker service ps --no-trunc " + name});
+    if (task != service.tasks.end() && services.contains(service.name))
+      problems.push_back(
+          {service.name,
+           fmt::format("{} still runs on {}.", service.name, live::name_of(*present.find_node(task->node))),
+           "This shows its tasks: docker service ps --no-trunc " + service.name});
   }
   return problems;
 }
 
 Pace pace_of(const Present& present) {
   Pace pace;
-  for (const auto& [name, service] : present.swarm.services) {
-    for (const deploy::Task& task : service.tasks) {
-      pace.is_moving = pace.is_moving || (task.is_live() && occupies_node(present, task) && task.state != "running");
+  for (const live::RunningService& service : present.swarm.services) {
+    for (const live::Task& task : service.tasks) {
+      pace.is_moving = pace.is_moving || (task.is_live() && occupies_node(present, task) && !task.is_running());
       pace.replaced += service.is_rolling() && task.is_current && is_up(present, task) ? 1 : 0;
     }
     if (!service.is_rolling()) continue;
     pace.is_moving = true;
-    pace.delay_s = std::max(pace.delay_s, stackfile::delay_of(service.service.update));
+    pace.delay_s = std::max(pace.delay_s, stackfile::delay_of(service.update));
   }
   return pace;
 }

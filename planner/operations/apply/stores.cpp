@@ -10,15 +10,15 @@ namespace {
 using application::Part;
 
 /// Docker names a container after its service, its slot or node, and its task.
-std::string container_of(const deploy::RunningService& service, const deploy::Task& task) {
-  return fmt::format("{}.{}.{}", service.name(), task.slot > 0 ? std::to_string(task.slot) : task.node, task.id);
+std::string container_of(const live::RunningService& service, const live::Task& task) {
+  return fmt::format("{}.{}.{}", service.name, task.slot > 0 ? std::to_string(task.slot) : task.node, task.id);
 }
 
 void add_tasks(const Present& present, const std::string& name, Store& store) {
-  const deploy::RunningService* service = present.swarm.find_service(name);
+  const live::RunningService* service = present.swarm.find_service(name);
   if (service == nullptr) return;
   store.services.push_back(name);
-  for (const deploy::Task& task : service->tasks)
+  for (const live::Task& task : service->tasks)
     if (is_up(present, task))
       store.members.push_back(
           {store.id, task.node, name, task.id, container_of(*service, task), test_of_member(present, *service)});

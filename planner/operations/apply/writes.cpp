@@ -9,12 +9,12 @@
 namespace planner::apply {
 namespace {
 
-using deploy::set_at;
-using deploy::Spec;
+using live::set_at;
+using live::Spec;
 
 constexpr std::string_view kForcePath = "TaskTemplate/ForceUpdate";
 
-deploy::SpecPath label_path(std::string_view key) { return {"Labels", std::string(key)}; }
+live::SpecPath label_path(std::string_view key) { return {"Labels", std::string(key)}; }
 
 struct Policy {
   std::int64_t parallelism = 1;
@@ -23,10 +23,10 @@ struct Policy {
   bool operator==(const Policy&) const = default;
 };
 
-Policy policy_of(const deploy::RunningService& service) {
-  const Spec& config = deploy::at(*service.comparable, "UpdateConfig");
-  return {deploy::number_at(config, "Parallelism"), deploy::text_at(config, "Order"),
-          deploy::text_at(config, "FailureAction")};
+Policy policy_of(const live::RunningService& service) {
+  const Spec& config = live::at(*service.comparable, "UpdateConfig");
+  return {live::number_at(config, "Parallelism"), live::text_at(config, "Order"),
+          live::text_at(config, "FailureAction")};
 }
 
 void set_policy(Spec& spec, const Policy& policy) {
@@ -48,42 +48,39 @@ model::Labels labels_after(model::Labels labels, const NodeChange& change) {
 }
 
 std::optional<std::string> changed_node(const Present& present, const std::string& node_id, const NodeChange& change) {
-  for (const Spec& node : deploy::parse_spec(present.answers.nodes)) {
-    if (deploy::text_at(node, "ID") != node_id) continue;
-    const Spec& stored = deploy::at(node, "Spec");
-    Spec spec = stored;
-    if (!change.availability.empty()) set_at(spec, "Availability", change.availability);
-    if (!change.role.empty()) set_at(spec, "Role", change.role);
-    for (const auto& [key, value] : change.add) set_at(spec, label_path(key), value);
-    for (const std::string& key : change.remove) set_at(spec, label_path(key), nullptr);
-    if (spec != stored) return deploy::text_of_spec(spec);
-  }
-  return std::nullopt;
+  const live::Node* node = present.swarm.find_node(node_id);
+  if (node == nullptr) return std::nullopt;
+  Spec spec = *node->json;
+  if (!change.availability.empty()) set_at(spec, "Availability", change.availability);
+  if (!change.role.empty()) set_at(spec, "Role", change.role);
+  for (const auto& [key, value] : change.add) set_at(spec, label_path(key), value);
+  for (const std::string& key : change.remove) set_at(spec, label_path(key), nullptr);
+  return spec == *node->json ? std::nullopt : std::optional(live::text_of_spec(spec));
 }
 
-std::int64_t forced_updates_of(const deploy::RunningService& service) {
-  return deploy::number_at(*service.json, kForcePath);
+std::int64_t forced_updates_of(const live::RunningService& service) {
+  return live::number_at(*service.json, kForcePath);
 }
 
-std::string forced_service(const deploy::RunningService& service, const ForcedUpdate& update) {
+std::string forced_service(const live::RunningService& service, const ForcedUpdate& update) {
   Spec spec = *service.json;
   set_at(spec, kForcePath, forced_updates_of(service) + 1);
   const Policy own = policy_of(service), careful{1, update.starts_first ? "start-first" : "stop-first", "pause"};
-  if (own == careful) return deploy::text_of_spec(spec);
-  if (deploy::at(spec, label_path(kPolicyLabel)).is_null())
+  if (own == careful) return live::text_of_spec(spec);
+  if (live::at(spec, label_path(kPolicyLabel)).is_null())
     set_at(spec, label_path(kPolicyLabel), fmt::format("{} {} {}", own.parallelism, own.order, own.failure_action));
   set_policy(spec, careful);
-  return deploy::text_of_spec(spec);
+  return live::text_of_spec(spec);
 }
 
-std::optional<std::string> service_with_own_policy(const deploy::RunningService& service) {
-  std::istringstream words(deploy::text_at(deploy::at(*service.json, label_path(kPolicyLabel)), ""));
+std::optional<std::string> service_with_own_policy(const live::RunningService& service) {
+  std::istringstream words(live::text_at(live::at(*service.json, label_path(kPolicyLabel)), ""));
   Policy own;
   if (!(words >> own.parallelism >> own.order >> own.failure_action)) return std::nullopt;
   Spec spec = *service.json;
   set_at(spec, label_path(kPolicyLabel), nullptr);
   set_policy(spec, own);
-  return deploy::text_of_spec(spec);
+  return live::text_of_spec(spec);
 }
 
 }  // namespace planner::apply

@@ -35,12 +35,12 @@ struct ForcedUpdate {
   bool starts_first = false;
 };
 
-std::string forced_service(const deploy::RunningService& service, const ForcedUpdate& update);
+std::string forced_service(const live::RunningService& service, const ForcedUpdate& update);
 
 /// Returns the number of forced updates that the service has had.
-std::int64_t forced_updates_of(const deploy::RunningService& service);
+std::int64_t forced_updates_of(const live::RunningService& service);
 
 /// Returns nullopt if the service has its own update policy.
-std::optional<std::string> service_with_own_policy(const deploy::RunningService& service);
+std::optional<std::string> service_with_own_policy(const live::RunningService& service);
 
 }  // namespace planner::apply

@@ -7,7 +7,9 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
+#include "planner/base/docker/image_name.hpp"
 #include "planner/base/text/visible_text.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/output/languages/json_text.hpp"
 
 namespace planner::deploy {
@@ -19,8 +21,8 @@ struct ListedLine {
 };
 
 std::string words_of_image(const ServiceChange& change) {
-  const std::string &before = *change.running->service.image, &after = change.image.image;
-  if (is_build_of(before, *change.requested->service.image)) return "image: a new build of " + shown_image(after);
+  const std::string &before = *change.running->image, &after = change.image.image;
+  if (docker::is_build_of(before, *change.requested->image)) return "image: a new build of " + shown_image(after);
   return fmt::format("image: {} -> {}", shown_image(before, after), shown_image(after, before));
 }
 
@@ -38,11 +40,20 @@ std::vector<std::string> clauses_of_settings(const ServiceChange& change) {
   std::vector<std::string> rest = change.settings, clauses;
   if (std::erase(rest, "image") > 0) clauses.push_back(words_of_image(change));
   if (std::erase(rest, "deploy.replicas") > 0)
-    clauses.push_back(
-        fmt::format("replicas: {} -> {}", change.running->service.count(), change.requested->service.count()));
-  clauses.push_back(take_members(rest, "environment.", "variable"));
-  clauses.push_back(take_members(rest, "secrets.", "secret"));
-  clauses.push_back(take_members(rest, "configs.", "config"));
+    clauses.push_back(fmt::format("replicas: {} -> {}", change.running->count(), change.requested->count()));
+  std::vector<std::string> added = change.added, removed = change.removed;
+  for (const auto& [prefix, noun] :
+       {std::pair("environment.", "variable"), {"secrets.", "secret"}, {"configs.", "config"}}) {
+    std::erase_if(rest, [&, start = prefix](const std::string& setting) {
+      return setting.starts_with(start) &&
+             std::ranges::count(added, setting) + std::ranges::count(removed, setting) > 0;
+    });
+    clauses.push_back(take_members(rest, prefix, noun));
+    clauses.push_back(take_members(added, prefix, std::string("new ") + noun));
+    clauses.push_back(take_members(removed, prefix, std::string("removed ") + noun));
+  }
+  for (std::string& setting : rest)
+    if (std::ranges::count(removed, setting) > 0) setting.insert(0, "removed ");
   clauses.push_back(fmt::format("{}", fmt::join(rest, ", ")));
   std::erase(clauses, "");
   return clauses;
@@ -91,6 +102,18 @@ std::string list_of_changes(const Changes& changes) {
   return list;
 }
 
+std::string question_before(const Changes& changes) {
+  constexpr std::size_t kMostNames = 5;
+  std::vector<std::string> restarted, removed, clauses;
+  for (const StackChanges& stack : changes.stacks)
+    for (const ServiceChange& service : stack.services)
+      if (service.action == Action::remove || service.restarts)
+        (service.action == Action::remove ? removed : restarted).push_back(service.name());
+  if (!restarted.empty()) clauses.push_back("restarts " + text::folded(restarted, kMostNames));
+  if (!removed.empty()) clauses.push_back("removes " + text::folded(removed, kMostNames));
+  return clauses.empty() ? "" : fmt::format("This deploy {}. Continue? [y/N] ", fmt::join(clauses, ", and "));
+}
+
 std::string list_of_problems(std::span<const Problem> problems) {
   std::string list;
   for (const Problem& problem : problems) {
@@ -111,14 +134,21 @@ std::string list_of_problems(std::span<const Problem> problems) {
 std::string json_of_deploy(std::string_view result, const Changes& changes, std::span<const Problem> problems) {
   constexpr std::array kActions{"none", "create", "update", "remove", "run"};
   const auto text_or_null = [](const std::string& text) { return text.empty() ? Json() : Json(text); };
-  Json json{{"result", result}, {"services", Json::array()}, {"problems", Json::array()}};
+  Json json{{"result", result}, {"services", Json::array()}, {"kept", Json::array()}, {"problems", Json::array()}};
+  for (const StackChanges& stack : changes.stacks)
+    for (const std::string& name : stack.kept) json["kept"].push_back(name);
   for (const StackChanges& stack : changes.stacks)
     for (const ServiceChange& service : stack.services)
-      json["services"].push_back({{"stack", stack.stack->name},
-                                  {"name", service.name()},
-                                  {"action", kActions.at(static_cast<std::size_t>(service.action))},
-                                  {"restarts", service.restarts},
-                                  {"settings", service.settings}});
+      json["services"].push_back(
+          {{"stack", stack.stack->name},
+           {"name", service.name()},
+           {"action", kActions.at(static_cast<std::size_t>(service.action))},
+           {"restarts", service.restarts},
+           {"settings", service.settings},
+           {"added", service.added},
+           {"removed", service.removed},
+           {"old_image", text_or_null(service.running == nullptr ? "" : *service.running->image)},
+           {"new_image", text_or_null(service.image.image)}});
   for (const Problem& problem : problems)
     json["problems"].push_back({{"service", text_or_null(problem.service)},
                                 {"message", problem.message},

@@ -12,6 +12,9 @@ namespace planner::deploy {
 /// Returns each stack with a line for each service and object that changes.
 std::string list_of_changes(const Changes& changes);
 
+/// Returns the question before a deploy that restarts or removes a service, or else an empty text.
+std::string question_before(const Changes& changes);
+
 /// Returns each problem with its fix and its --allow.
 std::string list_of_problems(std::span<const Problem> problems);
 

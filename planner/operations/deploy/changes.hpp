@@ -27,6 +27,8 @@ struct ServiceChange {
   /// Swarm is to hold this spec. New secrets and configs have their names as IDs.
   ServiceSpec target = {};
   std::vector<std::string> settings = {};  // those that differ, as in Difference
+  /// Of those, only the files have the settings in `added`, and only the Swarm has those in `removed`.
+  std::vector<std::string> added = {}, removed = {};
   bool restarts = false;
   ImageChoice image = {};
   /// If this is not empty, it is stored with the service, which is then sent even without an action.
@@ -35,16 +37,18 @@ struct ServiceChange {
   std::vector<std::string> remarks = {};
   /// Swarm must replace the tasks with these IDs, although they do not show that.
   std::set<std::string> replaced = {};
-  /// The user has accepted that it has too few nodes, so the deploy does not wait for all tasks.
+  /// It has too few nodes, and is not sent or the user has accepted that. So the deploy does not wait for all tasks.
   bool is_left_down = false;
   bool may_lose_data = false;  // The user has accepted that.
 
-  const std::string& name() const { return requested != nullptr ? requested->name() : running->name(); }
+  const std::string& name() const { return requested != nullptr ? requested->name : running->name; }
   bool is_sent() const { return action != Action::none || !login.empty(); }
   bool runs_once() const;
   /// Returns true if the service is scaled to 0, and so needs no node.
-  bool is_off() const { return !target.service.is_global() && target.service.count() == 0; }
+  bool is_off() const { return !target.is_global() && target.count() == 0; }
   bool changes(std::string_view setting) const;
+  /// A task on a paused node keeps running, and a finished one needs no node.
+  bool needs_new_task() const;
 };
 
 struct ObjectChange {
@@ -62,6 +66,8 @@ struct StackChanges {
   const RequestedStack* stack = nullptr;
   std::vector<ServiceChange> services = {};
   std::vector<ObjectChange> objects = {};
+  /// The files no longer have these services, which stay because --prune is absent.
+  std::vector<std::string> kept = {};
   /// The list has these sentences after the services.
   std::vector<std::string> remarks = {};
 };
@@ -74,6 +80,15 @@ struct Changes {
   std::vector<Problem> unconfirmed = {};
   std::vector<std::string> notes = {};
 };
+
+/// Returns the settings in which the service differs from its file, if no registry is asked.
+std::vector<Difference> differences_from_file(const RequestedService& requested, const RunningService& running,
+                                              const Swarm& swarm);
+
+ObjectChange compare_object(const Object& requested, const RequestedStack& stack, const Swarm& swarm);
+
+/// Returns the running stacks that the request does not have.
+std::vector<std::string> other_stacks(const Request& request, const Swarm& swarm);
 
 /// Decides what becomes of one service.
 ServiceChange compare_service(const RequestedService& requested, const Request& request, const Swarm& swarm,

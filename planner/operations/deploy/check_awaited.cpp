@@ -7,7 +7,6 @@
 
 #include "planner/base/text/wording.hpp"
 #include "planner/operations/deploy/refusals.hpp"
-#include "planner/operations/deploy/spec_differences.hpp"
 #include "planner/operations/deploy/task_tally.hpp"
 
 namespace planner::deploy {
@@ -17,14 +16,15 @@ namespace {
 bool awaits(const ServiceChange& change, const RequestedStack& later, const RequestedService& job,
             const RequestedStack& earlier) {
   if (change.requested == nullptr) return false;
-  return &later == &earlier ? later.stage_of(*change.requested).jobs.contains(job.key)
+  return &later == &earlier ? later.stage_of(*change.requested).jobs.contains(job.key())
                             : std::ranges::count(later.after, earlier.name) > 0;
 }
 
 /// The old migration often fails on the newer schema, and that must not prevent a rollback.
 bool returns_to_previous_spec(const ServiceChange& change, const Swarm& swarm) {
   return change.running != nullptr && change.running->previous &&
-         differences_of(comparable_spec(*change.running->previous, swarm.networks), *change.target.comparable).empty();
+         differences_of(comparable_spec(*change.running->previous, swarm.network_names), *change.target.comparable)
+             .empty();
 }
 
 void refuse_for_failed_job(const Check& check, const ServiceChange& job, const std::vector<std::string>& waiting) {
@@ -50,11 +50,11 @@ void check_left_out(const Check& check, const RequestedStack& earlier, StackChan
     if (!is_awaited) continue;
     const ServiceChange change = compare_service(awaited, check.request, check.swarm, {});
     if (change.running == nullptr || !change.settings.empty())
-      differing.push_back(awaited.name());
+      differing.push_back(awaited.name);
     else if (change.action == Action::run && !released.empty())
       refuse_for_failed_job(check, change, released);
     else if (change.runs_once() && !has_finished(*change.running, tally_of(*change.running, true)))
-      later.remarks.push_back(fmt::format("It waits for the job {}, which has {}.", awaited.name(),
+      later.remarks.push_back(fmt::format("It waits for the job {}, which has {}.", awaited.name,
                                           change.action == Action::run ? "failed" : "not finished"));
   }
   if (!differing.empty())

@@ -16,9 +16,9 @@ void check_unfinished(const Check& check, const ServiceChange& service) {
   const RunningService& running = *service.running;
   const std::string& name = service.name();
 
-  const bool is_job = service.runs_once() || model::is_scheduled(service.requested->service);
+  const bool is_job = service.runs_once() || model::is_scheduled(*service.requested);
   const Tally tally = tally_of(running, is_job);
-  const auto has_lasted = [&](const Task* task) { return check.swarm.clock - task->changed >= kShortWatch; };
+  const auto has_lasted = [&](const Task* task) { return check.swarm.latest - task->changed >= kShortWatch; };
   const bool is_only_retried =
       service.runs_once() && !tally.failed.empty() && std::ranges::none_of(tally.running, has_lasted);
   if (is_job && running.may_end() && service.restarts && tally.is_at_work() && !is_only_retried)
@@ -27,16 +27,16 @@ void check_unfinished(const Check& check, const ServiceChange& service) {
   if (service.action != Action::update) return;
   if (service.changes("deploy.mode"))
     check.refuse({name,
-                  fmt::format("{} is {}, and Swarm cannot change its mode to {}.", name, *running.service.mode,
-                              *service.requested->service.mode),
+                  fmt::format("{} is {}, and Swarm cannot change its mode to {}.", name, *running.mode,
+                              *service.requested->mode),
                   fmt::format("Fix its other problems first. Then remove the service, which is down until you deploy:\n"
                               "docker service rm {}",
                               name)});
   // If it gets the same update again, Swarm takes the failing task for the right one.
-  const bool keeps_task = comparable_task(at(*running.json, "TaskTemplate"), check.swarm.networks) ==
-                          comparable_task(at(*service.target.json, "TaskTemplate"), check.swarm.networks);
+  const bool keeps_task = comparable_task(at(*running.json, "TaskTemplate"), check.swarm.network_names) ==
+                          comparable_task(at(*service.target.json, "TaskTemplate"), check.swarm.network_names);
   if (running.update_state == "paused" && keeps_task && !tally.outdated.empty() &&
-      service.target.service.update_order() == "start-first")
+      service.target.update_order() == "start-first")
     check.refuse(
         {name,
          fmt::format("The update of {} is paused, and the same deploy would stop the old task that still works.", name),
@@ -76,20 +76,20 @@ void check_dropped_settings(const Check& check, const RequestedStack& stack, con
   std::from_chars(version.data() + version.find('.') + 1, version.data() + version.size(), api);
   const auto refuse_if_newer = [&](const NewerField& field) {
     if (api >= field.api) return;
-    check.refuse({requested.name(),
+    check.refuse({requested.name,
                   fmt::format("The Docker Engine of {} would drop {} of {}.", check.swarm.manager, field.setting,
-                              requested.name()),
+                              requested.name),
                   fmt::format("Upgrade the nodes to Docker Engine {} or later, or remove the setting.", field.engine)});
   };
   for (const NewerField& field : kNewerFields)
     if (!at(*requested.comparable, field.keys).is_null()) refuse_if_newer(field);
-  if (has_subpath(requested.service)) return refuse_if_newer(kSubpath);
+  if (has_subpath(requested)) return refuse_if_newer(kSubpath);
   if (!stack.written) return;
-  const auto written = std::ranges::find(stack.written->services, requested.key, &model::Service::name);
+  const auto written = std::ranges::find(stack.written->services, requested.key(), &model::Service::name);
   if (written != stack.written->services.end() && has_subpath(*written))
     check.refuse(
-        {requested.name(),
-         fmt::format("This Docker client drops subpath, so {} would mount the whole volume.", requested.name()),
+        {requested.name,
+         fmt::format("This Docker client drops subpath, so {} would mount the whole volume.", requested.name),
          "Use Docker client 28 or later. What an older client has deployed keeps its data in the volume's root."});
 }
 
@@ -97,7 +97,7 @@ void check_dropped_settings(const Check& check, const RequestedStack& stack, con
 class PortHolders {
  public:
   explicit PortHolders(const Check& check) : check_(check) {
-    for (const auto& [name, running] : check.swarm.services) add(name, running.published);
+    for (const RunningService& running : check.swarm.services) add(running.name, running.published);
   }
 
   void check(const StackChanges& stack) {
@@ -105,13 +105,13 @@ class PortHolders {
       if (service.action == Action::remove || service.action == Action::run) drop(service.name());
     for (const ServiceChange& service : stack.services) {
       if (service.requested == nullptr || !service.is_sent()) continue;
-      for (const model::PortMapping& port : service.target.service.ports) check_port(stack, service.name(), port);
-      add(service.name(), service.target.service.ports);
+      for (const model::PortMapping& port : service.target.ports) check_port(stack, service.name(), port);
+      add(service.name(), service.target.ports);
     }
     for (const ServiceChange& service : stack.services)
       if (service.action == Action::update && service.changes("ports")) {
         drop(service.name());
-        add(service.name(), service.target.service.ports);
+        add(service.name(), service.target.ports);
       }
   }
 
@@ -155,7 +155,7 @@ class PortHolders {
       }
     }
     const RunningService* running = check_.swarm.find_service(holder);
-    if (running != nullptr && running->stack() == stack.stack->name)
+    if (running != nullptr && running->stack == stack.stack->name && check_.request.has_whole(*stack.stack))
       return fmt::format("Add --prune, which removes {} first.", holder);
     return "Publish another port, or remove the service that uses it: docker service rm " + holder;
   }
@@ -176,7 +176,7 @@ void check_conflicts(const Check& check) {
       check_dropped_settings(check, *stack.stack, *service.requested);
       if (service.running == nullptr) continue;
       check_unfinished(check, service);
-      if (service.running->stack() != stack.stack->name)
+      if (service.running->stack != stack.stack->name)
         check.refuse({service.name(),
                       fmt::format("A service {} exists already, and is not part of the stack {}.", service.name(),
                                   stack.stack->name),

@@ -19,7 +19,7 @@ void refuse_for_data(const Check& check, const ServiceChange& change, std::strin
 }
 
 bool has_running_task(const RunningService& running) {
-  return std::ranges::any_of(running.tasks, [](const Task& task) { return task.is_live() && task.state == "running"; });
+  return std::ranges::any_of(running.tasks, [](const Task& task) { return task.is_live() && task.is_running(); });
 }
 
 bool is_single(const model::Service& service) { return !service.is_global() && service.count() == 1; }
@@ -40,11 +40,11 @@ Spec options_of_volume(const ServiceSpec& spec, const std::string& volume) {
 bool check_volume_options(const Check& check, const ServiceChange& change) {
   if (change.running != nullptr && !change.changes("volumes")) return true;
   bool is_fine = true;
-  for (const yaml::YamlField& volume : change.target.volumes) {
+  for (const yaml::YamlField& volume : change.target.volume_definitions) {
     const Spec wanted = options_of_volume(change.target, volume.key);
     if (wanted.is_null()) continue;
-    for (const auto& [name, running] : check.swarm.services) {
-      if (std::ranges::count(running.volumes, volume.key, &yaml::YamlField::key) == 0) continue;
+    for (const RunningService& running : check.swarm.services) {
+      if (std::ranges::count(running.volume_definitions, volume.key, &yaml::YamlField::key) == 0) continue;
       const Spec present = options_of_volume(running, volume.key);
       const bool was_external = present.is_null() && &running == change.running;
       if (was_external ? wanted == Spec::array({"local", nullptr}) : present.is_null() || present == wanted) continue;
@@ -74,13 +74,13 @@ bool may_miss_data_folder(const model::Service& service) {
 
 /// Returns true if the service has data that must last, and only its container has it.
 bool has_unsaved_data(const Check& check, const RequestedStack& stack, const ServiceChange& change) {
-  const ServiceData data(*change.running, change.requested->service, check.request);
-  return data.kept.must_last && (data.kept.unmounted || may_miss_data_folder(change.running->service)) &&
+  const ServiceData data(*change.running, *change.requested, check.request);
+  return data.kept.must_last && (data.kept.unmounted || may_miss_data_folder(*change.running)) &&
          has_running_task(*change.running) && !change.runs_once() && !is_quorum_member(check, stack, *change.requested);
 }
 
 void refuse_unsaved_data(const Check& check, const ServiceChange& change) {
-  const std::string folder = stackfile::data_folder_of(change.running->service).path;
+  const std::string folder = stackfile::data_folder_of(*change.running).path;
   refuse_for_data(check, change,
                   fmt::format("No mount of the running {} covers {}, so its data is only in its container on {}. This "
                               "deploy would delete it.",
@@ -94,28 +94,29 @@ Nodes earlier_homes(const RunningService& running, const ServiceData& data, cons
   Nodes earlier;
   for (const Task& task : running.tasks)
     if (const Node* node = swarm.find_node(task.node);
-        is_single(running.service) && node != nullptr && task.has_run() && std::ranges::count(earlier, node) == 0)
+        is_single(running) && node != nullptr && task.has_run() && std::ranges::count(earlier, node) == 0)
       earlier.push_back(node);
   return data.without_data(earlier, homes);
 }
 
 /// Only the owner knows which of two copies counts.
 std::string where_data_is(const RunningService& running, const Nodes& homes, const Nodes& earlier) {
-  if (earlier.empty()) return fmt::format("{} has its data on {}.", running.name(), names_of(homes));
-  return fmt::format("{} has run on {} and then on {}, so each of them may have data.", running.name(),
-                     names_of(earlier), names_of(homes));
+  if (earlier.empty()) return fmt::format("{} has its data on {}.", running.name, names_of(homes));
+  return fmt::format("{} has run on {} and then on {}, so each of them may have data.", running.name, names_of(earlier),
+                     names_of(homes));
 }
 
 /// Returns the fix for the first constraint that the node does not meet.
 std::string fix_for_excluded(const RequestedStack& stack, const RequestedService& service, const Node& home) {
-  for (const model::Text& text : service.service.constraints) {
+  const docker::NodeAttributes attributes = live::attributes_of(home);
+  for (const model::Text& text : service.constraints) {
     const std::optional<docker::Constraint> constraint = docker::parse_constraint(*text);
-    if (!constraint || docker::matches(home.attributes, *constraint)) continue;
-    const std::string_view role = docker::label_of(home.attributes.labels, "role");
+    if (!constraint || docker::matches(attributes, *constraint)) continue;
+    const std::string_view role = live::label_of(home, "role");
     if (stack.is_converted() && (constraint->key == "node.role" || constraint->key == "node.labels.role"))
-      return fmt::format("Write this under [{}.{}] in the spec: on = \"{}\"", stack.services_table, service.key,
-                         role.empty() || home.attributes.role == "manager" ? home.attributes.role : role);
-    return fmt::format("Replace the constraint {} with this one: node.hostname == {}", *text, home.name);
+      return fmt::format("Write this under [{}.{}] in the spec: on = \"{}\"", stack.services_table, service.key(),
+                         role.empty() || attributes.role == "manager" ? attributes.role : role);
+    return fmt::format("Replace the constraint {} with this one: node.hostname == {}", *text, home.hostname);
   }
   return "";
 }
@@ -125,17 +126,17 @@ void check_unknown_home(const Check& check, const RequestedStack& stack, const R
                         const ServiceData& data, const ServiceChange& change) {
   const auto placed = std::ranges::count_if(running.tasks, [](const Task& task) { return !task.node.empty(); });
   if (placed == 1 || (placed == 0 && !running.tasks.empty() && !running.previous)) return;
-  const std::vector<std::string> constraints = model::values_of(change.target.service.constraints);
-  const Nodes usable = usable_nodes(fitting_nodes(check.swarm, change.target.service));
+  const std::vector<std::string> constraints = model::values_of(change.target.constraints);
+  const Nodes usable = usable_nodes(fitting_nodes(check.swarm, change.target));
   const bool is_pinned =
       std::ranges::any_of(constraints, [](const auto& each) { return stackfile::picks_nodes(each); });
-  if (std::ranges::is_permutation(constraints, model::values_of(running.service.constraints))) {
+  if (std::ranges::is_permutation(constraints, model::values_of(running.constraints))) {
     if (change.is_off() || data.places_of(usable).size() < 2) return;
     if (!is_pinned) return refuse_unpinned_start(check, stack, change, usable);
   }
   refuse_for_data(check, change,
-                  fmt::format("Swarm no longer shows where {} has its data, and it may now start on {}.",
-                              running.name(), usable.empty() ? "another node" : names_of(usable)),
+                  fmt::format("Swarm no longer shows where {} has its data, and it may now start on {}.", running.name,
+                              usable.empty() ? "another node" : names_of(usable)),
                   "Keep its placement constraints, and set their labels only on the node that has the data.");
 }
 
@@ -143,8 +144,8 @@ std::string fix_for_unpinned(const RequestedStack& stack, const RequestedService
                              const Nodes& earlier) {
   std::string fix = pin_lines(stack, service, home);
   for (const Node* node : earlier)
-    fix += fmt::format("\nFor the data from before it moved, write {} there, and add --allow data:{}", node->name,
-                       service.name());
+    fix += fmt::format("\nFor the data from before it moved, write {} there, and add --allow data:{}", node->hostname,
+                       service.name);
   return fix +
          "\nPinning it to its current node does not move it."
          "\nIf its data may be lost, add swarmplan.data=disposable to its deploy.labels.";
@@ -161,8 +162,8 @@ std::string fix_for_mounts(const left_data::StoredData& before, const left_data:
 
 /// The official images read such a variable only when they create the database.
 void note_new_password(const Check& check, const ServiceChange& change) {
-  if (catalogue::database_served(change.target.service).empty()) return;
-  for (const model::Pair& variable : change.target.service.env)
+  if (catalogue::database_served(change.target).empty()) return;
+  for (const model::Pair& variable : change.target.env)
     if (stackfile::is_password_variable(*variable.name) && change.changes("environment." + *variable.name))
       check.note(fmt::format("{} gets another {}, but an existing database keeps its password. Change it there too.",
                              change.name(), *variable.name));
@@ -180,8 +181,7 @@ void check_service(const Check& check, const RequestedStack& stack, const Servic
 
 void refuse_unpinned_start(const Check& check, const RequestedStack& stack, const ServiceChange& change,
                            const Nodes& usable) {
-  if (!is_single(change.target.service) || change.runs_once() || is_quorum_member(check, stack, *change.requested))
-    return;
+  if (!is_single(change.target) || change.runs_once() || is_quorum_member(check, stack, *change.requested)) return;
   check.refuse({change.name(),
                 fmt::format("{} keeps its data on its node, but may run on {}. It starts empty on each node that it "
                             "has not run on.",
@@ -193,17 +193,16 @@ void refuse_unpinned_start(const Check& check, const RequestedStack& stack, cons
 }
 
 void check_kept_mounts(const Check& check, const RunningService& running, const ServiceChange& change) {
-  const model::Service& service = change.target.service;
+  const model::Service& service = change.target;
   left_data::StoredData before = data_of_running(running, service, check.request).stored;
   const ServiceData after(change.target, service, check.request);
   if (!has_running_task(running)) before.postgres_major = 0;  // It may have been upgraded by hand.
   if (before.postgres_major > 0 && after.stored.postgres_major == 0 && change.changes("image") &&
       stackfile::needs_same_postgres_major(service))
     check.note(fmt::format("{} has the data of PostgreSQL {}, and the tag of {} does not show its version.",
-                           running.name(), before.postgres_major, shown_image(*service.image)));
-  const std::string start = &running == change.running
-                                ? ""
-                                : fmt::format("{} seems to take the place of {}. ", change.name(), running.name());
+                           running.name, before.postgres_major, shown_image(*service.image)));
+  const std::string start =
+      &running == change.running ? "" : fmt::format("{} seems to take the place of {}. ", change.name(), running.name);
   for (const left_data::DataChange& found : left_data::mount_changes(change.name(), before, after.stored, {})) {
     if (found.stays_in_reach)
       check.note(found.why);
@@ -214,7 +213,7 @@ void check_kept_mounts(const Check& check, const RunningService& running, const 
 
 void check_kept_nodes(const Check& check, const RequestedStack& stack, const RunningService& running,
                       const ServiceChange& change) {
-  const model::Service& service = change.target.service;
+  const model::Service& service = change.target;
   const ServiceData before = data_of_running(running, service, check.request),
                     after(change.target, service, check.request);
   const auto is_local_before = [&](const left_data::StoredMount& mount) {  // It may have become read-only.
@@ -240,7 +239,7 @@ void check_kept_nodes(const Check& check, const RequestedStack& stack, const Run
                     empty.empty() ? "" : ", and would start without that data on " + names_of(empty)),
         fix_for_excluded(stack, *change.requested, *left.front()));
   }
-  if (empty.empty() || !is_single(running.service) || change.runs_once() || change.is_off()) return;
+  if (empty.empty() || !is_single(running) || change.runs_once() || change.is_off()) return;
   const std::string message = fmt::format("{} It is not pinned, so a new task may start {}.", where,
                                           earlier.empty() ? "empty on " + names_of(empty) : "on any node");
   if (!change.restarts && &running == change.running) return check.note(message);
@@ -263,9 +262,9 @@ std::vector<Problem> data_lost_in(const Check& check, const Swarm& after) {
   for (const StackChanges& stack : check.changes.stacks)
     for (const ServiceChange& change : stack.services) {
       const RunningService* now = after.find_service(change.name());
-      if (change.running == nullptr || !change.is_sent() || now == nullptr || !is_single(now->service)) continue;
+      if (change.running == nullptr || !change.is_sent() || now == nullptr || !is_single(*now)) continue;
       if (change.requested == nullptr || change.runs_once()) continue;
-      const ServiceData data = data_of_running(*change.running, change.target.service, check.request);
+      const ServiceData data = data_of_running(*change.running, change.target, check.request);
       const Nodes homes = homes_of(*change.running, check.swarm);
       const Nodes away = data.without_data(homes_of(*now, after), homes);
       const auto is_kept = [&](const Task& task) {

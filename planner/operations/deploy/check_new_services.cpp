@@ -3,15 +3,12 @@
 
 #include <algorithm>
 
+#include "planner/base/docker/image_name.hpp"
 #include "planner/operations/deploy/service_data.hpp"
 #include "planner/rules/services/passed_files.hpp"
 
 namespace planner::deploy {
 namespace {
-
-std::string key_in_stack(const RunningService& running) {
-  return running.name().substr(std::min(running.name().size(), running.stack().size() + 1));
-}
 
 const RequestedService* service_with_key(const RequestedStack& stack, const std::string& key) {
   const auto found = std::ranges::find(stack.services, key, &RequestedService::key);
@@ -28,15 +25,15 @@ struct Stranger {
 class NewServiceCheck {
  public:
   explicit NewServiceCheck(const Check& check) : check_(check) {
-    for (const auto& [name, running] : check.swarm.services) {
-      if (running.stack().empty()) continue;
-      by_stack_[running.stack()].push_back(&running);
-      const auto stack = std::ranges::find(check.request.stacks, running.stack(), &RequestedStack::name);
+    for (const RunningService& running : check.swarm.services) {
+      if (running.stack.empty()) continue;
+      by_stack_[running.stack].push_back(&running);
+      const auto stack = std::ranges::find(check.request.stacks, running.stack, &RequestedStack::name);
       const bool is_known = stack != check.request.stacks.end();
-      if (is_known && (!stack->written ||
-                       std::ranges::count(stack->written->services, key_in_stack(running), &model::Service::name) > 0))
+      if (is_known &&
+          (!stack->written || std::ranges::count(stack->written->services, running.key(), &model::Service::name) > 0))
         continue;
-      if (const ServiceData data(running, running.service, check.request); !data.stored.mounts.empty())
+      if (const ServiceData data(running, running, check.request); !data.stored.mounts.empty())
         strangers_.push_back({&running, data.stored, is_known});
     }
   }
@@ -50,7 +47,7 @@ class NewServiceCheck {
     if (is_new) check_renamed(stack);
     for (const ServiceChange& change : changes.services) {
       if (change.running != nullptr) continue;
-      const ServiceData data(change.target, change.target.service, check_.request);
+      const ServiceData data(change.target, change.target, check_.request);
       bool has_predecessor = false;
       if (!is_new || !check_.request.allowed.contains("new:" + stack.name))
         for (const Stranger& stranger : strangers_)
@@ -62,16 +59,16 @@ class NewServiceCheck {
  private:
   /// The volumes of an earlier stack of this name may still be on some node, and a lost node moves the task too.
   void check_pin(const RequestedStack& stack, const ServiceChange& change, const ServiceData& data) const {
-    const Nodes usable = usable_nodes(fitting_nodes(check_.swarm, change.target.service));
-    if (stack.with_local_data.contains(change.requested->key) && data.is_local() && data.places_of(usable).size() > 1)
+    const Nodes usable = usable_nodes(fitting_nodes(check_.swarm, change.target));
+    if (stack.with_local_data.contains(change.requested->key()) && data.is_local() && data.places_of(usable).size() > 1)
       refuse_unpinned_start(check_, stack, change, usable);
   }
 
   /// Returns true if most services of this running stack are new in `stack`.
   bool is_merged_into(const std::string& other, const RequestedStack& stack) const {
     const auto is_new_there = [&](const RunningService* running) {
-      const RequestedService* own = service_with_key(stack, key_in_stack(*running));
-      return own != nullptr && check_.swarm.find_service(own->name()) == nullptr;
+      const RequestedService* own = service_with_key(stack, running->key());
+      return own != nullptr && check_.swarm.find_service(own->name) == nullptr;
     };
     const std::vector<const RunningService*>& all = by_stack_.at(other);
     return by_stack_.contains(stack.name) && 2 * std::ranges::count_if(all, is_new_there) > std::ssize(all);
@@ -83,8 +80,8 @@ class NewServiceCheck {
   bool check_successor(const RequestedStack& stack, const ServiceChange& change, const ServiceData& data,
                        const Stranger& stranger) const {
     const RunningService& running = *stranger.running;
-    const bool is_related = stranger.is_leaving ||
-                            (key_in_stack(running) == change.requested->key && is_merged_into(running.stack(), stack));
+    const bool is_related =
+        stranger.is_leaving || (running.key() == change.requested->key() && is_merged_into(running.stack, stack));
     const left_data::StackNames names;
     const left_data::MountIdentity identity(names);
     const left_data::StoredMount* common = nullptr;
@@ -92,23 +89,22 @@ class NewServiceCheck {
       for (const left_data::StoredMount& own : data.stored.mounts) {
         if (own.target != old.target || own.reach == "none" || old.reach == "none") continue;
         const bool is_same = identity.has_same_data(old.source, own.source);
-        const bool is_alike =
-            old.is_local() && has_same_repository(*running.service.image, *change.target.service.image);
+        const bool is_alike = old.is_local() && docker::has_same_repository(*running.image, *change.target.image);
         const bool is_own_database = is_same && old.is_local() && data.kept.must_last && old.source.location.empty();
         if (is_own_database || (is_related && (is_same || is_alike))) common = &old;
       }
     if (common == nullptr) return false;
     check_kept_mounts(check_, running, change);
     check_kept_nodes(check_, stack, running, change);
-    if (removed_.contains(running.name())) return true;
+    if (removed_.contains(running.name)) return true;
     check_.refuse({change.name(),
                    fmt::format("If the new {} takes over from {}, they would both write to {}.", change.name(),
-                               running.name(), identity.words_of(common->source, "")),
-                   running.stack() == stack.name && check_.request.has_whole(stack)
+                               running.name, identity.words_of(common->source, "")),
+                   running.stack == stack.name && check_.request.has_whole(stack)
                        ? "Add --prune, which removes the old service first."
                        : "Fix its other problems first. Then remove the old service. This does not delete its data:\n"
                          "docker service rm " +
-                             running.name(),
+                             running.name,
                    {"data:" + change.name()}});
     return true;
   }
@@ -119,18 +115,18 @@ class NewServiceCheck {
     std::size_t common = 0, with_same_image = 0;
     bool has_same_data = false;
     for (const RunningService* running : by_stack_.at(other)) {
-      const RequestedService* own = service_with_key(stack, key_in_stack(*running));
+      const RequestedService* own = service_with_key(stack, running->key());
       if (own == nullptr) continue;
       ++common;
-      with_same_image += has_same_repository(*running->service.image, *own->service.image) ? 1U : 0U;
-      for (const left_data::StoredMount& old : ServiceData(*running, running->service, check_.request).stored.mounts) {
+      with_same_image += docker::has_same_repository(*running->image, *own->image) ? 1U : 0U;
+      for (const left_data::StoredMount& old : ServiceData(*running, *running, check_.request).stored.mounts) {
         const std::string& volume = old.source.volume;
         const std::string renamed = volume.starts_with(other + "_") ? stack.name + volume.substr(other.size()) : volume;
         const auto mounts_it = [&](const model::Mount& mount) {
           return volume.empty() ? *mount.source == old.source.location
                                 : *mount.source == volume || *mount.source == renamed;
         };
-        has_same_data = has_same_data || (old.reach != "none" && std::ranges::any_of(own->service.volumes, mounts_it));
+        has_same_data = has_same_data || (old.reach != "none" && std::ranges::any_of(own->volumes, mounts_it));
       }
     }
     const std::size_t running = by_stack_.at(other).size(), requested = stack.services.size();
@@ -152,19 +148,18 @@ class NewServiceCheck {
   /// Each task of `user` needs one of the suppliers on its node. Writers that are held apart may each have own files.
   void check_suppliers(const RequestedStack& stack, const RequestedService& user,
                        const rules::PassedFiles& files) const {
-    const Nodes own = usable_nodes(fitting_nodes(check_.swarm, user.service));
-    Problem problem{user.name(), "", "Pin both services to the same node with a placement constraint.", {}};
-    std::vector<std::string> names{user.name()};
+    const Nodes own = usable_nodes(fitting_nodes(check_.swarm, user));
+    Problem problem{user.name, "", "Pin both services to the same node with a placement constraint.", {}};
+    std::vector<std::string> names{user.name};
     bool may_meet = false;
     for (const std::size_t index : files.suppliers) {
       const RequestedService* supplier = service_with_key(stack, stack.written->services[index].name);
       if (supplier == nullptr) return;
-      const Nodes theirs = usable_nodes(fitting_nodes(check_.swarm, supplier->service));
+      const Nodes theirs = usable_nodes(fitting_nodes(check_.swarm, *supplier));
       Nodes both;
       std::ranges::set_intersection(own, theirs, std::back_inserter(both));
-      if (own.empty() || theirs.empty() || (both == own && (supplier->service.is_global() || theirs.size() == 1)))
-        return;
-      names.push_back(supplier->name());
+      if (own.empty() || theirs.empty() || (both == own && (supplier->is_global() || theirs.size() == 1))) return;
+      names.push_back(supplier->name);
       if (both.empty() || std::exchange(may_meet, true)) continue;
       problem.fix = pin_lines(stack, user, *both.front()) + "\n" + pin_lines(stack, *supplier, *both.front());
       std::swap(names[1], names.back());

@@ -54,7 +54,7 @@ void check_network(const Check& check, const ObjectChange& network) {
 
 /// Compose leaves such a network on its host, and the volumes of its containers have the names of the stack's.
 void check_local_network(const Check& check, const RequestedStack& stack, const std::string& name) {
-  if (std::ranges::none_of(check.swarm.networks, [&](const auto& each) { return each.second == name; })) return;
+  if (std::ranges::count(check.swarm.networks, name, &Object::name) == 0) return;
   check.refuse(
       {"",
        fmt::format("{} has a local network named {}, so Docker cannot create the stack's.", check.swarm.manager, name),
@@ -64,13 +64,14 @@ void check_local_network(const Check& check, const RequestedStack& stack, const 
        {}});
 }
 
-/// Swarm does not show the content of a secret, so `compares_content` is false for one that exists.
-bool has_other_definition(const Object& requested, const Object& existing, bool compares_content) {
+/// Swarm does not show the content of a secret, and a snapshot lacks that of a config.
+bool has_other_definition(const Object& requested, const Object& existing) {
   if (requested.kind == "network") return !differences_of_network(requested, existing).empty();
   const auto differs = [&](const char* keys) {
     return text_at(*requested.json, keys) != text_at(*existing.json, keys);
   };
-  return (compares_content && differs("Data")) || differs("Templating/Name") || differs("Driver/Name");
+  return (!text_at(*existing.json, "Data").empty() && differs("Data")) || differs("Templating/Name") ||
+         differs("Driver/Name");
 }
 
 /// The first stack creates the object, and the later one would silently get that.
@@ -82,7 +83,7 @@ void check_new_objects(const Check& check) {
       const Object& object = *change.requested;
       const auto [first_stack, first] =
           created.try_emplace({object.kind, object.name}, stack.stack, &object).first->second;
-      if (has_other_definition(object, *first, true))
+      if (has_other_definition(object, *first))
         check.refuse(
             {"",
              fmt::format("The stacks {} and {} define the {} differently, and a Swarm has only one of that name.",
@@ -97,11 +98,15 @@ void check_object(const Check& check, const RequestedStack& stack, const ObjectC
     check_local_network(check, stack, object.object().name);
   if (object.running == nullptr) return;
   if (object.object().kind == "network") return check_network(check, object);
-  if (has_other_definition(*object.requested, *object.running, object.object().kind == "config"))
-    check.refuse(other_content(stack, object.object()));
+  if (differs_from_existing(object)) check.refuse(other_content(stack, object.object()));
 }
 
 }  // namespace
+
+bool differs_from_existing(const ObjectChange& object) {
+  if (object.requested == nullptr || object.running == nullptr) return false;
+  return has_other_definition(*object.requested, *object.running);
+}
 
 void check_existing_objects(const Check& check) {
   check_new_objects(check);

@@ -6,6 +6,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "planner/analysis/outage/private_managers.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/operations/deploy/service_data.hpp"
 
@@ -21,7 +22,7 @@ std::set<std::string> plain_overlays(const Check& check) {
     if (object.kind == "network" && (driver.empty() || driver == "overlay") && !options.contains("encrypted"))
       names.insert(object.name);
   };
-  for (const auto& [key, object] : check.swarm.objects) add(object);
+  for (const live::Network& network : check.swarm.networks) add(network);
   for (const StackChanges& stack : check.changes.stacks)
     for (const ObjectChange& object : stack.objects)
       if (object.running == nullptr) add(object.object());
@@ -44,11 +45,12 @@ struct PublicUsers {
 std::map<std::string, PublicUsers> public_users(const Specs& specs, const Swarm& swarm) {
   std::map<std::string, PublicUsers> users;
   for (const auto& [name, spec] : specs) {
-    if (!spec->service.is_global() && spec->service.count() == 0) continue;
-    for (const Node* node : usable_nodes(fitting_nodes(swarm, spec->service)))
-      for (const std::string& network : node->is_public ? networks_of_spec(*spec) : std::set<std::string>()) {
+    if (!spec->is_global() && spec->count() == 0) continue;
+    for (const Node* node : usable_nodes(fitting_nodes(swarm, *spec)))
+      for (const std::string& network :
+           outage::has_public_address(*node) ? networks_of_spec(*spec) : std::set<std::string>()) {
         users[network].services.insert(name);
-        users[network].nodes.insert(node->name);
+        users[network].nodes.insert(node->hostname);
       }
   }
   return users;
@@ -76,21 +78,21 @@ Problem plain_overlay_problem(const std::string& network, const PublicUsers& use
 }  // namespace
 
 void check_overlays(const Check& check) {
-  if (std::ranges::count_if(check.swarm.nodes, &Node::is_public) < 2) return;
+  if (std::ranges::count_if(check.swarm.nodes, outage::has_public_address) < 2) return;
   const std::set<std::string> plain = plain_overlays(check);
   std::map<std::string, PublicUsers> before = public_users(running_specs(check.swarm), check.swarm);
   std::map<std::string, PublicUsers> after = public_users(specs_after(check), check.swarm);
   for (const StackChanges& stack : check.changes.stacks)
     for (const ServiceChange& change : stack.services) {
       if (stack.stack->allows_plain_overlays || change.action == Action::none || change.requested == nullptr) continue;
-      const model::Service& service = change.target.service;
+      const model::Service& service = change.target;
       const bool calls_itself =
           (service.is_global() || service.count() > 1) && is_quorum_member(check, *stack.stack, *change.requested);
       for (const std::string& network : networks_of_spec(change.target))
         if (plain.contains(network) && is_exposed(after[network], change.name(), calls_itself) &&
             !is_exposed(before[network], change.name(), calls_itself))
           check.refuse(
-              plain_overlay_problem(network, after[network], check.swarm.objects.contains({"network", network})));
+              plain_overlay_problem(network, after[network], check.swarm.find_object({"network", network}) != nullptr));
     }
 }
 

@@ -11,8 +11,8 @@ namespace planner::deploy {
 namespace {
 
 std::vector<rules::SoleFiles> sole_files_of_spec(const ServiceSpec& spec, const Request& request) {
-  if (stackfile::stated_reach(spec.service) == stackfile::DataReach::none) return {};
-  std::vector<rules::SoleFiles> all = rules::sole_files_of(spec.service, {spec.volumes, request.shared});
+  if (stackfile::stated_reach(spec) == stackfile::DataReach::none) return {};
+  std::vector<rules::SoleFiles> all = rules::sole_files_of(spec, {spec.volume_definitions, request.shared});
   std::erase_if(all, [](const rules::SoleFiles& files) { return files.has_template; });
   return all;
 }
@@ -24,8 +24,8 @@ bool write_together(const Check& check, const ServiceSpec& one, const ServiceSpe
   if (files == own.end() ||
       std::ranges::count(sole_files_of_spec(other, check.request), key, &rules::SoleFiles::key) == 0)
     return false;
-  const Nodes nodes = usable_nodes(fitting_nodes(check.swarm, one.service));
-  const Nodes others = usable_nodes(fitting_nodes(check.swarm, other.service));
+  const Nodes nodes = usable_nodes(fitting_nodes(check.swarm, one));
+  const Nodes others = usable_nodes(fitting_nodes(check.swarm, other));
   return files->is_shared || std::ranges::find_first_of(nodes, others) != nodes.end();
 }
 

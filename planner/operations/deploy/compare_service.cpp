@@ -7,8 +7,8 @@
 #include <functional>
 #include <nlohmann/json.hpp>
 
+#include "planner/base/docker/image_name.hpp"
 #include "planner/operations/deploy/changes.hpp"
-#include "planner/operations/deploy/spec_differences.hpp"
 #include "planner/operations/deploy/task_tally.hpp"
 
 namespace planner::deploy {
@@ -24,14 +24,14 @@ std::int64_t completions_of(const ServiceSpec& spec) {
 /// Gives `wanted` those settings of the running service that are not the files' to decide.
 void keep_foreign_settings(Spec& wanted, const RequestedService& requested, const RunningService& running) {
   const auto keep = [&](const SpecPath& path) { set_at(wanted, path, at(*running.comparable, path)); };
-  if (model::is_scheduled(requested.service)) {
-    if (running.service.mode == "replicated") keep({"Mode"});
+  if (model::is_scheduled(requested)) {
+    if (running.mode == "replicated") keep({"Mode"});
     keep({"Labels", "swarm.cronjob.scaledown"});
     return;
   }
   // How Swarm was made to run a job once is no reason to run it again.
 
-  if (!model::is_run_once(requested.service) || !running.may_end()) return;
+  if (!model::is_run_once(requested) || !running.may_end()) return;
   for (const char* keys : {"TaskTemplate/RestartPolicy", "UpdateConfig", "RollbackConfig"}) keep(path_of(keys));
   keep({"Labels", std::string(model::kOnceLabel)});
   if (completions_of(requested) != completions_of(running)) return;
@@ -39,16 +39,35 @@ void keep_foreign_settings(Spec& wanted, const RequestedService& requested, cons
   keep({"Mode"});
 }
 
+Spec with_image(const RequestedService& requested, const ImageChoice& image) {
+  Spec spec = *requested.json;
+  set_at(spec, kImagePath, image.image);
+  set_at(spec, kPlatformsPath, *image.platforms);
+  return spec;
+}
+
+/// `spec` is that of `requested` with its chosen image.
+std::vector<Difference> differences_in(const Spec& spec, const RequestedService& requested,
+                                       const RunningService& running, const Swarm& swarm) {
+  Spec wanted = comparable_spec(spec, swarm.network_names);
+  keep_foreign_settings(wanted, requested, running);
+  // This label repeats the image as the file spells it, so it changes only with the image.
+  set_at(wanted, kImageLabel, at(*running.comparable, kImageLabel));
+  std::vector<Difference> differences = differences_of(*running.comparable, wanted);
+  if (std::ranges::count(differences, "deploy.mode", &Difference::setting) > 0)
+    std::erase_if(differences, [](const Difference& each) { return each.setting == "deploy.replicas"; });
+  return differences;
+}
+
 class ServiceComparer {
  public:
   ServiceComparer(const RequestedService& requested, const Request& request, const Swarm& swarm, ImageChoice image)
-      : requested_(requested), request_(request), swarm_(swarm), wanted_(*requested.json) {
+      : requested_(requested), request_(request), swarm_(swarm) {
     change_.requested = &requested;
-    change_.running = swarm.find_service(requested.name());
+    change_.running = swarm.find_service(requested.name);
     change_.image = std::move(image);
     keep_image_without_login();
-    set_at(wanted_, kImagePath, change_.image.image);
-    set_at(wanted_, kPlatformsPath, *change_.image.platforms);
+    wanted_ = with_image(requested, change_.image);
   }
 
   ServiceChange compare() {
@@ -67,8 +86,8 @@ class ServiceComparer {
     else
       compare_server();
     if (change_.image.has_newer_build)
-      change_.remarks.push_back(fmt::format("{} has a new build, which `{}` deploys",
-                                            shown_image(*requested_.service.image), command_for_new_build()));
+      change_.remarks.push_back(fmt::format("{} has a new build, which `{}` deploys", shown_image(*requested_.image),
+                                            command_for_new_build()));
     return std::move(change_);
   }
 
@@ -78,8 +97,8 @@ class ServiceComparer {
     const RunningService* running = change_.running;
     ImageChoice& image = change_.image;
     if (running == nullptr || change_.runs_once() || !image.needs_login || request_.with_registry_auth) return;
-    const std::string& present = *running->service.image;
-    if (present.find('@') != std::string::npos || !is_build_of(present, *requested_.service.image)) return;
+    const std::string& present = *running->image;
+    if (present.find('@') != std::string::npos || !docker::is_build_of(present, *requested_.image)) return;
     if (present == image.image) return;
     image = {.image = present,
              .platforms = share(at(*running->json, kPlatformsPath)),
@@ -88,34 +107,31 @@ class ServiceComparer {
   }
 
   std::string command_for_new_build() const {
-    return request_.command + " " + (request_.spec ? requested_.name() : "--resolve-image always");
+    return request_.command + " " + (request_.spec ? requested_.name : "--resolve-image always");
   }
 
   void create(Action action) {
     change_.action = action;
-    change_.target = service_spec_of(wanted_, swarm_.networks);
-    if (request_.with_registry_auth) change_.login = requested_.login;
+    change_.target = service_spec_of(wanted_, swarm_.network_names);
+    if (request_.with_registry_auth && !change_.image.rejects_login) change_.login = request_.login_for(requested_);
   }
 
   void find_differences() {
-    const Spec& present = *change_.running->comparable;
-    Spec wanted = comparable_spec(wanted_, swarm_.networks);
-    keep_foreign_settings(wanted, requested_, *change_.running);
-    // This label repeats the image as the file spells it, so it changes only with the image.
-    const bool has_other_label = at(wanted, kImageLabel) != at(present, kImageLabel);
-    set_at(wanted, kImageLabel, at(present, kImageLabel));
-    differences_ = differences_of(present, wanted);
-    for (const Difference& difference : differences_)
-      if (change_.settings.empty() || change_.settings.back() != difference.setting)
-        change_.settings.push_back(difference.setting);
-    if (change_.changes("deploy.mode")) std::erase(change_.settings, "deploy.replicas");
-    if (has_other_label && !differences_.empty()) differences_.push_back({"image", kImageLabel});
+    differences_ = differences_in(wanted_, requested_, *change_.running, swarm_);
+    for (const Difference& difference : differences_) {
+      if (!change_.settings.empty() && change_.settings.back() == difference.setting) continue;
+      change_.settings.push_back(difference.setting);
+      if (difference.before->is_null()) change_.added.push_back(difference.setting);
+      if (difference.after->is_null()) change_.removed.push_back(difference.setting);
+    }
+    if (!differences_.empty() && at(wanted_, kImageLabel) != at(*change_.running->json, kImageLabel))
+      differences_.push_back({"image", kImageLabel});
   }
 
   /// Swarm counts the early end of a task as a failed update, and may then run the old version. So a job is not
   /// updated.
   void compare_job() {
-    const bool is_named = request_.names.contains(requested_.name()) || request_.names.contains(requested_.stack());
+    const bool is_named = request_.names.contains(requested_.name) || request_.names.contains(requested_.stack);
     const bool is_finished = has_finished(*change_.running, tally_);
     const bool has_failed = !is_finished && !tally_.is_at_work() && !tally_.failed.empty();
     if (differences_.empty() && !has_failed && !is_finished)
@@ -133,12 +149,12 @@ class ServiceComparer {
     set_at(wanted, "ForceUpdate", at(*change_.running->json, "TaskTemplate/ForceUpdate"));
     const auto newest = std::ranges::find(change_.running->tasks, false, &Task::is_current);
     return newest != change_.running->tasks.end() &&
-           comparable_task(*newest->json, swarm_.networks) == comparable_task(wanted, swarm_.networks);
+           comparable_task(*newest->json, swarm_.network_names) == comparable_task(wanted, swarm_.network_names);
   }
 
   /// If it got the same version again, Swarm would take the failing tasks for the right ones, and never roll back.
   void await_rollback() {
-    change_.target = service_spec_of(wanted_, swarm_.networks);
+    change_.target = service_spec_of(wanted_, swarm_.network_names);
     change_.remarks.emplace_back("Swarm is rolling this version back, so the deploy only waits");
   }
 
@@ -155,10 +171,10 @@ class ServiceComparer {
 
   bool has_task_to_replace() const {
     const bool replaces_all = differs(&Difference::is_in_task) || differs(&Difference::is_in_endpoint);
-    const bool is_off = !requested_.service.is_global() && requested_.service.count() == 0;
+    const bool is_off = !requested_.is_global() && requested_.count() == 0;
     if (!is_off && (replaces_all || tally_.abandoned > 0))
       return true;  // An update also starts what Swarm has given up.
-    const Nodes fitting = differs(&Difference::is_in_placement) ? fitting_nodes(swarm_, requested_.service) : Nodes();
+    const Nodes fitting = differs(&Difference::is_in_placement) ? fitting_nodes(swarm_, requested_) : Nodes();
     return has_live_task([&](const Task& task) {
       const bool must_leave =
           differs(&Difference::is_in_placement) && std::ranges::count(fitting, task.node, &Node::id) == 0;
@@ -168,18 +184,19 @@ class ServiceComparer {
 
   void compare_server() {
     const RunningService& running = *change_.running;
-    const bool resumes =
-        running.is_paused() && !has_finished(running, tally_) && !model::is_scheduled(requested_.service);
+    const bool resumes = running.is_paused() && !has_finished(running, tally_) && !model::is_scheduled(requested_);
     if (differences_.empty() && resumes) change_.remarks.emplace_back("its paused update continues");
     if (differences_.empty() && running.is_rolling()) change_.remarks.emplace_back("its update is in progress");
     if (!differences_.empty() || resumes) update();
     const bool is_at_rest = !running.is_rolling() && tally_.open() == 0 && tally_.finished + tally_.abandoned == 0;
     const bool may_renew =
         request_.may_change_services() && (change_.restarts || (is_at_rest && !has_task_of_other_placement()));
-    if (request_.with_registry_auth && change_.image.accepts_login && may_renew) change_.login = requested_.login;
+    if (request_.with_registry_auth && change_.image.accepts_login && may_renew)
+      change_.login = request_.login_for(requested_);
     if (change_.is_sent()) keep_order_of_ports();
     // An earlier deploy may have renewed the login, which the tasks do not show.
-    const bool may_have_older_login = running.previous && (request_.with_registry_auth || !requested_.login.empty());
+    const bool may_have_older_login =
+        running.previous && (request_.with_registry_auth || !request_.login_for(requested_).empty());
     if (!change_.restarts && may_have_older_login && differs(&Difference::is_in_placement) && !tally_.running.empty()) {
       change_.restarts = true;
       change_.remarks.emplace_back("it may restart, because its tasks may have an older registry login");
@@ -197,7 +214,7 @@ class ServiceComparer {
 
   void update() {
     const RunningService& running = *change_.running;
-    Spec json = with_differences(*running.json, wanted_, differences_);
+    Spec json = live::with_differences(*running.json, wanted_, differences_);
     change_.action = Action::update;
     change_.restarts = has_task_to_replace();
     if (differs(&Difference::is_in_endpoint) && !differs(&Difference::is_in_task)) {
@@ -207,10 +224,10 @@ class ServiceComparer {
         set_at(json, "TaskTemplate/ForceUpdate", number_at(json, "TaskTemplate/ForceUpdate") + 1);
     }
     // With the replicas that its scheduler has left, a new version would run at once.
-    const bool is_scheduled = model::is_scheduled(requested_.service);
+    const bool is_scheduled = model::is_scheduled(requested_);
     if (is_scheduled && (differs(&Difference::is_in_task) || differs(&Difference::is_in_endpoint)))
       set_at(json, "Mode", at(wanted_, "Mode"));
-    change_.target = service_spec_of(std::move(json), swarm_.networks);
+    change_.target = service_spec_of(std::move(json), swarm_.network_names);
   }
 
   const RequestedService& requested_;
@@ -225,11 +242,23 @@ class ServiceComparer {
 }  // namespace
 
 bool ServiceChange::runs_once() const {
-  return requested != nullptr && model::is_run_once(requested->service) && !model::is_scheduled(requested->service);
+  return requested != nullptr && model::is_run_once(*requested) && !model::is_scheduled(*requested);
+}
+
+bool ServiceChange::needs_new_task() const {
+  if (running == nullptr || restarts) return true;
+  const Tally tally = tally_of(*running, runs_once());
+  if (tally.pending() != nullptr || target.count() > running->count()) return true;
+  return tally.up() == 0 && tally.outdated.empty();
 }
 
 bool ServiceChange::changes(std::string_view setting) const {
-  return std::ranges::any_of(settings, [&](const std::string& own) { return settings_overlap(own, setting); });
+  return std::ranges::any_of(settings, [&](const std::string& own) { return live::settings_overlap(own, setting); });
+}
+
+std::vector<Difference> differences_from_file(const RequestedService& requested, const RunningService& running,
+                                              const Swarm& swarm) {
+  return differences_in(with_image(requested, choose_image(requested, {}, swarm, {})), requested, running, swarm);
 }
 
 ServiceChange compare_service(const RequestedService& requested, const Request& request, const Swarm& swarm,

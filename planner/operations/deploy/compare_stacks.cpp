@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/base/docker/content_name.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/operations/deploy/changes.hpp"
 
 namespace planner::deploy {
@@ -15,17 +16,6 @@ namespace {
 bool is_named_after_content(const Object& requested, const RequestedStack& stack) {
   return stack.is_converted() && !text_at(*requested.json, "Data").empty() &&
          !docker::stem_of_name(requested.name).empty();
-}
-
-ObjectChange compare_object(const Object& requested, const RequestedStack& stack, const Swarm& swarm) {
-  const auto found = swarm.objects.find({requested.kind, requested.name});
-  if (found == swarm.objects.end()) return {&requested, nullptr, Action::create};
-  ObjectChange change{&requested, &found->second};
-  if (requested.kind == "network") return change;
-  if (at(*requested.json, "Labels") != at(*found->second.json, "Labels")) change.action = Action::update;
-  const bool follows_content = is_named_after_content(requested, stack);
-  change.is_uncompared = requested.kind == "secret" && !follows_content && !text_at(*requested.json, "Data").empty();
-  return change;
 }
 
 void add_objects(StackChanges& changes, const Request& request, const Swarm& swarm) {
@@ -39,20 +29,22 @@ void add_objects(StackChanges& changes, const Request& request, const Swarm& swa
 void add_other_services(StackChanges& changes, const Request& request, const Swarm& swarm,
                         std::vector<std::string>& notes) {
   const RequestedStack& stack = *changes.stack;
-  for (const auto& [name, running] : swarm.services) {
-    if (running.stack() != stack.name || std::ranges::binary_search(stack.services, name, {}, &ServiceSpec::name))
+  for (const RunningService& running : swarm.services) {
+    if (running.stack != stack.name || std::ranges::binary_search(stack.services, running.name, {}, &ServiceSpec::name))
       continue;
-    if (request.prune)
+    if (request.prune) {
       changes.services.push_back({.running = &running, .action = Action::remove});
-    else
-      notes.push_back(fmt::format("your files do not have {}. It keeps running, unless you add --prune.", name));
+      continue;
+    }
+    changes.kept.push_back(running.name);
+    notes.push_back(fmt::format("your files do not have {}. It keeps running, unless you add --prune.", running.name));
   }
 }
 
 /// Returns the objects in the specs, and in the previous specs, that Swarm has after the deploy.
 std::set<ObjectKey> objects_in_use(const Changes& changes, const Swarm& swarm) {
   std::map<std::string, std::vector<SharedSpec>> specs;
-  for (const auto& [name, running] : swarm.services) specs[name] = {running.json, running.previous};
+  for (const RunningService& running : swarm.services) specs[running.name] = {running.json, running.previous};
   for (const StackChanges& stack : changes.stacks)
     for (const ServiceChange& service : stack.services)
       if (service.is_sent()) {
@@ -84,12 +76,12 @@ void add_older_versions(StackChanges& changes, const std::set<ObjectKey>& used, 
 
 bool takes_over_from(const model::Service& service, const RunningService& removed) {
   const auto is_its_port = [&](const model::PortMapping& port) {
-    return port.published && std::ranges::any_of(removed.service.ports, [&](const model::PortMapping& other) {
+    return port.published && std::ranges::any_of(removed.ports, [&](const model::PortMapping& other) {
              return *other.published == *port.published && *other.protocol == *port.protocol;
            });
   };
   const auto is_its_volume = [&](const model::Mount& mount) {
-    return std::ranges::any_of(removed.service.volumes, [&](const model::Mount& other) {
+    return std::ranges::any_of(removed.volumes, [&](const model::Mount& other) {
       return !*other.read_only && !other.source->empty() && *other.source == *mount.source;
     });
   };
@@ -97,6 +89,25 @@ bool takes_over_from(const model::Service& service, const RunningService& remove
 }
 
 }  // namespace
+
+ObjectChange compare_object(const Object& requested, const RequestedStack& stack, const Swarm& swarm) {
+  const Object* running = swarm.find_object({requested.kind, requested.name});
+  if (running == nullptr) return {&requested, nullptr, Action::create};
+  ObjectChange change{&requested, running};
+  if (requested.kind == "network") return change;
+  if (at(*requested.json, "Labels") != at(*running->json, "Labels")) change.action = Action::update;
+  const bool follows_content = is_named_after_content(requested, stack);
+  change.is_uncompared = requested.kind == "secret" && !follows_content && !text_at(*requested.json, "Data").empty();
+  return change;
+}
+
+std::vector<std::string> other_stacks(const Request& request, const Swarm& swarm) {
+  std::set<std::string> names;
+  for (const RunningService& running : swarm.services) names.insert(running.stack);
+  for (const RequestedStack& stack : request.stacks) names.erase(stack.name);
+  names.erase("");
+  return {names.begin(), names.end()};
+}
 
 int stage_of_change(const StackChanges& stack, const ServiceChange& change) {
   if (change.requested != nullptr) return stack.stack->stage_of(*change.requested).number;
@@ -106,7 +117,7 @@ int stage_of_change(const StackChanges& stack, const ServiceChange& change) {
     if (other.requested == nullptr) continue;
     const Stage stage = stack.stack->stage_of(*other.requested);
     if (stage.is_awaited && other.runs_once()) after_jobs = std::max(after_jobs, stage.number + 1);
-    if (other.is_sent() && takes_over_from(other.target.service, *change.running))
+    if (other.is_sent() && takes_over_from(other.target, *change.running))
       first_need = std::min(first_need, stage.number);
   }
   return std::min(after_jobs, first_need);
@@ -133,6 +144,11 @@ Changes compare_stacks(const Request& request, const Swarm& swarm, const Lookups
     if (request.has_whole(stack)) add_other_services(own, request, swarm, changes.notes);
   }
   if (!request.prune) return changes;
+  if (const std::vector<std::string> others = other_stacks(request, swarm);
+      request.spec && request.names.empty() && !others.empty())
+    changes.notes.push_back(fmt::format(
+        "--prune leaves the stacks alone that {} does not have: {}. To remove one, run: docker stack rm STACK",
+        request.spec->file, text::enumerate(others)));
   const std::set<ObjectKey> used = objects_in_use(changes, swarm);
   for (StackChanges& own : changes.stacks)
     if (request.has_whole(*own.stack)) add_older_versions(own, used, swarm);

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "planner/base/catalogue/served_product.hpp"
 #include "planner/base/docker/image_name.hpp"
@@ -11,12 +12,6 @@
 
 namespace planner::deploy {
 namespace {
-
-docker::ImageName name_of_image(const std::string& image) {
-  docker::ImageName name = docker::parse_image_name(image).value_or(docker::ImageName{"", image, "", ""});
-  if (name.tag.empty() && name.digest.empty()) name.tag = "latest";
-  return name;
-}
 
 bool has_digest(const std::string& image) { return image.find('@') != std::string::npos; }
 
@@ -33,20 +28,30 @@ const LookupAnswer* answer_to(const Lookups& lookups, const Lookup& lookup) {
 
 bool is_found(const LookupAnswer* answer) { return answer != nullptr && answer->is_found; }
 
+bool has_failed(const LookupAnswer* answer) { return answer != nullptr && !answer->is_found; }
+
+std::vector<const RequestedService*> services_with_images(const Request& request) {
+  std::vector<const RequestedService*> services;
+  for (const RequestedStack& stack : request.stacks)
+    for (const RequestedService& requested : stack.services)
+      if (request.has(requested) && docker::parse_image_name(*requested.image)) services.push_back(&requested);
+  return services;
+}
+
 bool keeps_tag(const RequestedService& requested, const RunningService* running) {
-  return running != nullptr && is_build_of(*running->service.image, *requested.service.image);
+  return running != nullptr && docker::is_build_of(*running->image, *requested.image);
 }
 
 /// Returns true if the running image stays without a question to its registry.
 bool is_settled(const RequestedService& requested, const RunningService* running, Resolve resolve) {
-  return keeps_tag(requested, running) && (resolve >= Resolve::changed || has_digest(*requested.service.image));
+  return keeps_tag(requested, running) && (resolve >= Resolve::changed || has_digest(*requested.image));
 }
 
 /// Official images are rebuilt often, and a release of the application must not restart its database.
 bool keeps_its_build(const RequestedService& requested, const Request& request) {
-  const catalogue::Product* product = catalogue::product_served(requested.service);
-  return request.resolve == Resolve::by_default && !request.names.contains(requested.name()) && product != nullptr &&
-         product->role <= catalogue::Role::coordinator && !model::is_run_once(requested.service);
+  const catalogue::Product* product = catalogue::product_served(requested);
+  return request.resolve == Resolve::by_default && !request.names.contains(requested.name) && product != nullptr &&
+         product->role <= catalogue::Role::coordinator && !model::is_run_once(requested);
 }
 
 /// Follows github.com/moby/moby client/service_create.go, imageDigestAndPlatforms.
@@ -76,7 +81,8 @@ std::optional<ImageChoice> build_in(const RunningService& service, const std::st
   const std::string beginning = image.substr(0, image.find('@'));
   for (const Spec* each : templates) {
     const std::string known = text_at(*each, "ContainerSpec/Image");
-    if (known.starts_with(beginning) && has_digest(known) && is_build_of(known, image)) return image_of_task(*each);
+    if (known.starts_with(beginning) && has_digest(known) && docker::is_build_of(known, image))
+      return image_of_task(*each);
   }
   return std::nullopt;
 }
@@ -85,7 +91,7 @@ std::optional<ImageChoice> build_in(const RunningService& service, const std::st
 std::optional<ImageChoice> known_build(const std::string& image, const RunningService* running, const Swarm& swarm) {
   if (running != nullptr)
     if (std::optional<ImageChoice> own = build_in(*running, image)) return own;
-  for (const auto& [name, service] : swarm.services)
+  for (const RunningService& service : swarm.services)
     if (std::optional<ImageChoice> other = build_in(service, image)) return other;
   return std::nullopt;
 }
@@ -99,60 +105,79 @@ ImageChoice build_in_registry(const std::string& image, const LookupAnswer& answ
 /// `found` is the registry's answer, or null if it was not asked.
 ImageChoice choose_build(const RequestedService& requested, const Request& request, const Swarm& swarm,
                          const LookupAnswer* found, bool is_on_only_node) {
-  const std::string& image = *requested.service.image;
-  const RunningService* running = swarm.find_service(requested.name());
+  const std::string& image = *requested.image;
+  const RunningService* running = swarm.find_service(requested.name);
   const bool has_tag = keeps_tag(requested, running);
   ImageChoice choice = has_tag ? image_of_task(at(*running->json, "TaskTemplate")) : ImageChoice{image, share({})};
   if (is_settled(requested, running, request.resolve)) return choice;
   const bool stays = has_tag && keeps_its_build(requested, request);
   if (is_found(found) && request.resolve != Resolve::never) {
     ImageChoice newest = build_in_registry(image, *found);
-    const bool is_same = has_tag && name_of_image(newest.image).digest == name_of_image(choice.image).digest;
+    const bool is_same =
+        has_tag && docker::name_of_image(newest.image).digest == docker::name_of_image(choice.image).digest;
     choice.has_newer_build = stays && !is_same && has_digest(choice.image);
     return stays || is_same ? choice : newest;
   }
   if (stays || is_on_only_node) return choice;
   // The tag may have moved since this Swarm had it, so a remembered build only stands in for a lookup that has failed.
-  const bool has_failed = found != nullptr && request.resolve != Resolve::never;
-  if (!has_tag && !has_failed) return choice;
+  const bool is_unconfirmed = found != nullptr && request.resolve != Resolve::never;
+  if (!has_tag && !is_unconfirmed) return choice;
   const std::optional<ImageChoice> known = has_tag ? choice : known_build(image, running, swarm);
   choice = known.value_or(choice);
   choice.is_known = known.has_value();
-  if (has_failed) choice.failure = found->text;
+  if (is_unconfirmed) choice.failure = found->text;
   return choice;
 }
 
 }  // namespace
 
-Lookups lookups_for(const Request& request, const Swarm& swarm) {
+Lookups anonymous_lookups(const Request& request, const Swarm& swarm) {
   Lookups lookups;
-  for (const RequestedStack& stack : request.stacks)
-    for (const RequestedService& requested : stack.services) {
-      const std::string& image = *requested.service.image;
-      if (!request.has(requested) || !docker::parse_image_name(image)) continue;
-      const RunningService* running = swarm.find_service(requested.name());
-      const bool has_login = !requested.login.empty();
-      if (has_login && request.with_registry_auth && running != nullptr) lookups[in_registry(image, requested.login)];
-      const bool is_created = running == nullptr || model::is_run_once(requested.service);
-      if (request.resolve == Resolve::never || (is_settled(requested, running, request.resolve) && !is_created))
-        continue;
-      lookups[in_registry(image, requested.login)];
-      if (swarm.nodes.size() == 1) lookups[on_engine(image)];
-      const bool has_pulled = !is_created && keeps_tag(requested, running) && has_digest(*running->service.image);
-      if (has_login && !request.with_registry_auth && !has_pulled) lookups[in_registry(image, "")];
-    }
+  for (const RequestedService* requested : services_with_images(request)) {
+    const RunningService* running = swarm.find_service(requested->name);
+    const bool is_created = running == nullptr || model::is_run_once(*requested);
+    if (request.resolve == Resolve::never || (is_settled(*requested, running, request.resolve) && !is_created))
+      continue;
+    lookups[in_registry(*requested->image, "")];
+    if (swarm.nodes.size() == 1) lookups[on_engine(*requested->image)];
+  }
+  return lookups;
+}
+
+std::vector<std::string> images_for_logins(const Request& request, const Lookups& anonymous) {
+  std::set<std::string> registries;
+  std::vector<std::string> images;
+  for (const RequestedService* requested : services_with_images(request))
+    if ((request.with_registry_auth || has_failed(answer_to(anonymous, in_registry(*requested->image, "")))) &&
+        registries.insert(docker::name_of_image(*requested->image).registry).second)
+      images.push_back(*requested->image);
+  return images;
+}
+
+Lookups lookups_with_logins(const Request& request, const Swarm& swarm, const Lookups& anonymous) {
+  Lookups lookups;
+  for (const RequestedService* requested : services_with_images(request)) {
+    const std::string login = request.login_for(*requested);
+    const LookupAnswer* without = answer_to(anonymous, in_registry(*requested->image, ""));
+    // A login that is to be stored is tried first, and must be if it would replace another.
+    const bool is_tried =
+        request.with_registry_auth && (without != nullptr || swarm.find_service(requested->name) != nullptr);
+    if (!login.empty() && (is_tried || has_failed(without))) lookups[in_registry(*requested->image, login)];
+  }
   return lookups;
 }
 
 ImageChoice choose_image(const RequestedService& requested, const Request& request, const Swarm& swarm,
                          const Lookups& lookups) {
-  const std::string& image = *requested.service.image;
-  const LookupAnswer* with_login = answer_to(lookups, in_registry(image, requested.login));
+  const std::string &image = *requested.image, login = request.login_for(requested);
+  const LookupAnswer* with_login = login.empty() ? nullptr : answer_to(lookups, in_registry(image, login));
   const LookupAnswer* without = answer_to(lookups, in_registry(image, ""));
-  ImageChoice choice = choose_build(requested, request, swarm, is_found(without) ? without : with_login,
-                                    is_found(answer_to(lookups, on_engine(image))));
-  choice.accepts_login = !requested.login.empty() && is_found(with_login);
-  choice.needs_login = choice.accepts_login && without != nullptr && !without->is_found;
+  ImageChoice choice =
+      choose_build(requested, request, swarm, is_found(without) || with_login == nullptr ? without : with_login,
+                   is_found(answer_to(lookups, on_engine(image))));
+  choice.accepts_login = is_found(with_login);
+  choice.needs_login = choice.accepts_login && has_failed(without);
+  choice.rejects_login = has_failed(with_login) && is_found(without);
   return choice;
 }
 
@@ -160,20 +185,6 @@ std::string shown_image(const std::string& image, const std::string& other) {
   constexpr std::size_t kShownOfDigest = std::string_view("@sha256:").size() + 12;
   const std::string name = image.substr(0, image.find('@'));
   return name == other.substr(0, other.find('@')) ? image.substr(0, name.size() + kShownOfDigest) : name;
-}
-
-bool is_build_of(const std::string& running, const std::string& requested) {
-  const docker::ImageName present = name_of_image(running), wanted = name_of_image(requested);
-  return has_same_repository(running, requested) && present.tag == wanted.tag &&
-         (wanted.digest.empty() || wanted.digest == present.digest);
-}
-
-bool has_same_repository(const std::string& first, const std::string& second) {
-  return has_same_registry(first, second) && name_of_image(first).path == name_of_image(second).path;
-}
-
-bool has_same_registry(const std::string& first, const std::string& second) {
-  return name_of_image(first).registry == name_of_image(second).registry;
 }
 
 }  // namespace planner::deploy

@@ -19,14 +19,23 @@ struct LookupAnswer {
 
 using Lookups = std::map<Lookup, LookupAnswer>;
 
-/// Returns the lookups that choose_image needs, for the caller to answer.
-Lookups lookups_for(const Request& request, const Swarm& swarm);
+// The caller answers the lookups in two rounds. A login that has expired hides even a public image, and the program
+// that has the logins may wait for a password. So the first round is anonymous.
+
+Lookups anonymous_lookups(const Request& request, const Swarm& swarm);
+
+/// Returns one image of each registry whose login the caller must add to the request.
+std::vector<std::string> images_for_logins(const Request& request, const Lookups& anonymous);
+
+Lookups lookups_with_logins(const Request& request, const Swarm& swarm, const Lookups& anonymous);
 
 struct ImageChoice {
   std::string image;  // with its digest, if one is known
   SharedSpec platforms;
   /// The registry has accepted the client's login. `needs_login` says that it refuses the image without.
   bool accepts_login = false, needs_login = false;
+  /// It has the image for anybody, but not for that login.
+  bool rejects_login = false;
   /// The tag has another build, which is not deployed.
   bool has_newer_build = false;
   /// If nothing has confirmed the image, this is the engine's reason.
@@ -41,11 +50,5 @@ ImageChoice choose_image(const RequestedService& requested, const Request& reque
 
 /// Returns the name without its digest, unless the digest is all that tells the two images apart.
 std::string shown_image(const std::string& image, const std::string& other = "");
-
-/// Returns true if both have the same name and tag, and `running` has the digest that `requested` may have.
-bool is_build_of(const std::string& running, const std::string& requested);
-
-bool has_same_repository(const std::string& first, const std::string& second);
-bool has_same_registry(const std::string& first, const std::string& second);
 
 }  // namespace planner::deploy

@@ -23,8 +23,8 @@ using NeededPaths = std::map<std::string, NeededPath>;
 void add_paths_of(const ServiceChange& change, const Request& request, const Swarm& swarm, const LocalMachine& here,
                   NeededPaths& paths) {
   using stackfile::DataReach;
-  const model::Service& service = change.requested->service;
-  const stackfile::DataPlaces places(change.requested->volumes, request.shared);
+  const model::Service& service = *change.requested;
+  const stackfile::DataPlaces places(change.requested->volume_definitions, request.shared);
   const Nodes fitting = fitting_nodes(swarm, service), usable = usable_nodes(fitting);
   for (const model::Mount& mount : service.volumes) {
     const stackfile::MountData source = places.source_of(service, mount);
@@ -33,7 +33,7 @@ void add_paths_of(const ServiceChange& change, const Request& request, const Swa
     const DataReach reach = is_written ? stackfile::stated_reach(service).value_or(source.reach) : DataReach::none;
     const bool is_shared = source.reach == DataReach::all || reach == DataReach::all;
     NeededPath& path = paths[source.path];
-    for (const Node* node : usable.empty() ? fitting : usable) path.nodes.insert(text::shell_word(node->name));
+    for (const Node* node : usable.empty() ? fitting : usable) path.nodes.insert(text::shell_word(node->hostname));
     path.has_data = path.has_data || is_shared || reach == DataReach::node;
     if (is_shared)
       path.caution = "mount the shared storage, and then create it there";

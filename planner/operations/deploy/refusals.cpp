@@ -9,7 +9,6 @@
 #include "planner/base/docker/image_name.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/operations/deploy/spec_differences.hpp"
 
 namespace planner::deploy {
 namespace {
@@ -27,7 +26,7 @@ void check_readable(const Check& check) {
       for (const Problem& problem : stack.problems) check.refuse(problem);
 }
 
-std::string swarm_id_line(const Swarm& swarm) { return fmt::format("swarm_id = \"{}\"", swarm.id); }
+std::string swarm_id_line(const Swarm& swarm) { return fmt::format("swarm_id = \"{}\"", swarm.swarm_id); }
 
 void check_swarm_id(const Check& check) {
   const std::optional<Problem> problem = unnamed_swarm(check.request, check.swarm);
@@ -46,25 +45,37 @@ bool is_denied(const std::string& failure) {
   });
 }
 
+std::string hint_for_login(const Request& request, const ServiceChange& service) {
+  const char* option = request.with_registry_auth ? "" : ", and add --with-registry-auth";
+  return request.login_for(*service.requested).empty()
+             ? fmt::format("If it is a private image, run docker login{}.", option)
+             : fmt::format("The registry also refuses your login. If that has expired, run docker login again{}.",
+                           option);
+}
+
+std::string hint_for_lookup(const Request& request, const ServiceChange& service) {
+  const std::string& failure = service.image.failure;
+  if (failure.find("toomanyrequests") != std::string::npos)
+    return request.login_for(*service.requested).empty()
+               ? "The registry limits your requests. Wait, or run docker login."
+               : "The registry limits your requests. Wait, and try again.";
+  return is_denied(failure) ? "Check the name. " + hint_for_login(request, service)
+                            : "Check the name and the registry.";
+}
+
 void check_image(const Check& check, const ServiceChange& service) {
   const Request& request = check.request;
   const ImageChoice& choice = service.image;
-  const std::string &name = service.name(), &image = *service.requested->service.image;
+  const std::string &name = service.name(), &image = *service.requested->image;
   if (!docker::parse_image_name(image))
     return check.refuse({name, fmt::format("{} has the image \"{}\", which is not a valid name.", name, image),
                          "A name has no capitals. A tag has only letters, digits, dots, - and _."});
-  const char* login_hint =
-      choice.failure.find("toomanyrequests") != std::string::npos
-          ? "The registry limits your requests. Wait, or run docker login."
-      : !is_denied(choice.failure) ? "Check the name and the registry."
-      : request.with_registry_auth || service.requested->login.empty()
-          ? "Check the name. If it is a private image, run docker login, and add --with-registry-auth."
-          : "Check the name and your login, and add --with-registry-auth.";
+  const std::string login_hint = hint_for_lookup(request, service);
   const bool is_created = service.action == Action::create || service.action == Action::run;
   if (is_created && choice.is_known && is_denied(choice.failure))
     check.refuse({name,
                   fmt::format("The nodes would have no valid login to pull {} for {}: {}", image, name, choice.failure),
-                  "Run docker login, and add --with-registry-auth"});
+                  hint_for_login(request, service)});
   else if (!choice.failure.empty() && !choice.is_known)
     check.refuse({name,
                   fmt::format("The registry does not confirm {}, so {} may not start: {}", image, name, choice.failure),
@@ -81,13 +92,15 @@ void check_image(const Check& check, const ServiceChange& service) {
          request.resolve == Resolve::changed
              ? login_hint
              : fmt::format("{}\nTo keep unchanged tags without a lookup, add --resolve-image changed", login_hint)});
-  const bool has_stored_login = !is_created && has_same_registry(*service.running->service.image, image);
+  const bool has_stored_login = !is_created && docker::has_same_registry(*service.running->image, image);
   if (choice.needs_login && !request.with_registry_auth && service.is_sent() && !has_stored_login)
     check.refuse({name, fmt::format("The nodes cannot pull {} for {} without your registry login.", image, name),
                   "Add --with-registry-auth"});
   else if (choice.needs_login && !request.with_registry_auth && service.changes("image"))
     check.note(fmt::format("{} needs a login. Unless an earlier deploy of {} has stored one, add --with-registry-auth",
                            image, name));
+  if (choice.rejects_login)
+    check.note(fmt::format("the registry refuses your login, so {} does not get it. {} needs none.", name, image));
   if (request.with_registry_auth && request.may_change_services() && choice.accepts_login && service.login.empty() &&
       !service.runs_once())
     check.note(
@@ -128,6 +141,23 @@ void drop_allowed(const Check& check) {
         "if {0} does not start when a node for it is back, run: docker service update --force --detach {0}", name));
 }
 
+/// A service that is not sent cannot be made worse, so it holds back no other. That leaves out a job, which others may
+/// await. The deploy does not wait for such a service, and does not succeed.
+void pass_unsent_services(const Check& check) {
+  std::vector<Problem>& refusals = check.changes.refusals;
+  for (StackChanges& stack : check.changes.stacks)
+    for (ServiceChange& service : stack.services) {
+      if (service.is_sent() || service.runs_once()) continue;
+      const auto is_other = [&](const Problem& problem) {
+        return problem.allow != std::vector{"down:" + service.name()};
+      };
+      const auto own = std::stable_partition(refusals.begin(), refusals.end(), is_other);
+      service.is_left_down = service.is_left_down || own != refusals.end();
+      check.changes.unconfirmed.insert(check.changes.unconfirmed.end(), own, refusals.end());
+      refusals.erase(own, refusals.end());
+    }
+}
+
 }  // namespace
 
 std::set<std::string> meant_allowances(const std::set<std::string>& allowed, const std::vector<Problem>& problems,
@@ -153,11 +183,11 @@ std::string uncompared_words(const ObjectChange& secret) {
 }
 
 std::optional<Problem> other_swarm(const Request& request, const Swarm& swarm) {
-  if (!request.spec || request.spec->swarm_id.empty() || request.spec->swarm_id == swarm.id) return std::nullopt;
+  if (!request.spec || request.spec->swarm_id.empty() || request.spec->swarm_id == swarm.swarm_id) return std::nullopt;
   if (request.allowed.contains("swarm")) return std::nullopt;
   return Problem{"",
-                 fmt::format("{} is a manager of the Swarm {}, but {} has swarm_id = \"{}\".", swarm.manager, swarm.id,
-                             request.spec->file, request.spec->swarm_id),
+                 fmt::format("{} is a manager of the Swarm {}, but {} has swarm_id = \"{}\".", swarm.manager,
+                             swarm.swarm_id, request.spec->file, request.spec->swarm_id),
                  "Connect to the right Swarm, or correct swarm_id.",
                  {"swarm"}};
 }
@@ -174,7 +204,7 @@ std::optional<Problem> unnamed_swarm(const Request& request, const Swarm& swarm)
 
 Specs running_specs(const Swarm& swarm) {
   Specs specs;
-  for (const auto& [name, running] : swarm.services) specs[name] = &running;
+  for (const RunningService& running : swarm.services) specs[running.name] = &running;
   return specs;
 }
 
@@ -205,7 +235,7 @@ Changes plan_wait(const Request& request, const Swarm& swarm) {
       service.action = Action::none;
       service.restarts = false;
       service.is_left_down = request.allowed.contains("down:" + service.name()) ||
-                             request.allowed.contains("down:" + service.requested->key);
+                             request.allowed.contains("down:" + service.requested->key());
     }
   }
   return changes;
@@ -222,6 +252,7 @@ Changes plan_deploy(const Request& request, const Swarm& swarm, const Lookups& l
       if (service.requested != nullptr) check_image(check, service);
   check_awaited(check);
   check_needs(check);
+  check_room(check);
   check_conflicts(check);
   check_existing_objects(check);
   check_data(check);
@@ -230,6 +261,7 @@ Changes plan_deploy(const Request& request, const Swarm& swarm, const Lookups& l
   check_doubts(check);
   check_overlays(check);
   drop_allowed(check);
+  pass_unsent_services(check);
   return changes;
 }
 

@@ -26,6 +26,12 @@ std::optional<Problem> unnamed_swarm(const Request& request, const Swarm& swarm)
 std::set<std::string> meant_allowances(const std::set<std::string>& allowed, const std::vector<Problem>& problems,
                                        const std::set<std::string>& stacks, std::vector<std::string>& notes);
 
+/// Returns true if the network, secret or config exists with other settings or content, which Docker cannot change.
+bool differs_from_existing(const ObjectChange& object);
+
+/// Returns a sentence if a label that pins the service is on another node than the spec says.
+std::string moved_pin_words(const SpecFacts& spec, const Swarm& swarm, const model::Service& service);
+
 /// Returns the note for a secret that only a deploy can compare.
 std::string uncompared_words(const ObjectChange& secret);
 
@@ -50,8 +56,11 @@ Specs specs_after(const Check& check);
 /// Checks what the services await, if this deploy leaves that out: the stacks of `after`, and the jobs of their own.
 void check_awaited(const Check& check);
 
-/// Checks that the networks, secrets, configs, labels and nodes exist that the services need.
+/// Checks that the networks, secrets, configs and labels exist that the services need.
 void check_needs(const Check& check);
+
+/// Checks that the nodes can take the new tasks. It comes after check_needs, whose refusals for a label say more.
+void check_room(const Check& check);
 
 /// Checks for changes that Docker would refuse halfway, ignore, or never finish.
 void check_conflicts(const Check& check);

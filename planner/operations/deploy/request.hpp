@@ -10,8 +10,8 @@
 
 #include "planner/input/stackfile/stack.hpp"
 #include "planner/input/stackfile/stack_file.hpp"
+#include "planner/operations/deploy/live_terms.hpp"
 #include "planner/operations/deploy/stages.hpp"
-#include "planner/operations/deploy/swarm.hpp"
 
 namespace planner::deploy {
 
@@ -22,6 +22,7 @@ struct Problem {
   std::string fix = {};  // It may have several lines.
   /// Each of these values of --allow accepts the problem. Messages offer the first.
   std::vector<std::string> allow = {};
+  std::string task = {};  // The log of the task with this ID may show the cause.
 };
 
 /// A problem of the files that refuses the deploy only if it would do new harm through one of these settings.
@@ -35,10 +36,13 @@ struct Doubt {
   std::vector<Setting> settings;
 };
 
-struct RequestedService : ServiceSpec {
-  std::string key;    // in its stack
-  std::string login;  // The client has this login for its registry, as a value of X-Registry-Auth. It may be empty.
+/// A setting whose variable has taken its default, although an absent env file may set it.
+struct DefaultedSetting {
+  std::string key, setting;  // as in Doubt::Setting
 };
+
+/// The spec that the files ask for.
+using RequestedService = ServiceSpec;
 
 struct RequestedStack {
   std::string name;
@@ -50,6 +54,9 @@ struct RequestedStack {
   /// These say why the stack was not converted, such as a variable without a value.
   std::vector<Problem> problems = {};
   std::vector<Doubt> doubts = {};
+  std::vector<DefaultedSetting> defaulted = {};
+  /// Maps the key of a service to the variables that its env files only name, and that are not set.
+  std::map<std::string, std::set<std::string>> unset_names = {};
   /// The services with these keys have local data that counts, and no comment lets them run on several nodes.
   std::set<std::string> with_local_data = {};
   bool allows_two_writers = false;           // A comment lets its services write to the files of others.
@@ -67,7 +74,7 @@ struct RequestedStack {
   std::vector<Object> objects = {};             // those that the stack creates
 
   Stage stage_of(const RequestedService& service) const {
-    const auto found = stages.find(service.key);
+    const auto found = stages.find(service.key());
     return found == stages.end() ? Stage() : found->second;
   }
   bool is_converted() const { return !services_table.empty(); }
@@ -76,7 +83,7 @@ struct RequestedStack {
 /// A request with which Docker's client creates an object.
 struct Recorded {
   std::string kind;  // "network", "secret", "config" or "service"
-  std::string body, login;
+  std::string body;
 };
 
 void add_recorded(RequestedStack& stack, const std::vector<Recorded>& requests);
@@ -89,6 +96,8 @@ struct SpecFacts {
   bool has_one_zone = false, has_one_region = false;
   std::optional<int> mtu = {};
   bool faces_internet = false;  // It has a load balancer or a public address.
+  /// Maps each label that the spec gives to a single node, such as "db=true", to the host name of that node.
+  std::map<std::string, std::string> pins = {};
 };
 
 SpecFacts facts_of_spec(const std::string& file, const model::Cluster& cluster, const stackfile::Stack& stack);
@@ -112,7 +121,13 @@ struct Request {
   bool prune = false, with_registry_auth = false;
   /// Messages begin a command with these words, to which they add a name.
   std::string command = "swarmplan deploy";
+  std::string labels_command = "swarmplan labels --apply";
 
+  /// Maps a registry to the client's login, as a value of X-Registry-Auth. Only those that a lookup needs are fetched.
+  std::map<std::string, std::string> logins = {};
+
+  /// Returns an empty text if there is no login for the registry of its image.
+  std::string login_for(const RequestedService& service) const;
   /// With a spec, that needs swarm_id.
   bool may_change_services() const { return !spec || !spec->swarm_id.empty() || allowed.contains("swarm"); }
   bool has_whole(const RequestedStack& stack) const { return names.empty() || names.contains(stack.name); }
@@ -122,6 +137,12 @@ struct Request {
   /// Returns true if the deploy must have the stack converted: it has a part of it, or comes after it.
   bool needs(const RequestedStack& stack) const;
 };
+
+/// Keeps a login for the registry of the image, unless it is the empty one that the client sends if it has none.
+void add_login(Request& request, const std::string& image, const std::string& login);
+
+/// Returns the values of --allow whose name is neither in the files nor in the Swarm.
+std::vector<std::string> unknown_allowances(const Request& request, const Swarm& swarm);
 
 /// Returns the names that are neither a stack nor a service.
 std::vector<std::string> unknown_names(const Request& request);

@@ -4,8 +4,6 @@
 
 #include <nlohmann/json.hpp>
 
-#include "planner/operations/deploy/spec_differences.hpp"
-
 namespace planner::deploy {
 namespace {
 
@@ -63,7 +61,11 @@ Reread reread_service(const ServiceChange& change, const std::string& answer, co
   return reread;
 }
 
-bool has_running_state(const std::string& answer) { return text_at(parse_spec(answer), "Status/State") == "running"; }
+bool has_running_state(const std::string& answer) {
+  bool is_running = false;
+  live::read_json(answer, [&](const live::JsonValue& task) { is_running = live::read_task(task).is_running(); });
+  return is_running;
+}
 
 std::int64_t version_in_answer(const std::string& answer) { return number_at(parse_spec(answer), "Version/Index"); }
 

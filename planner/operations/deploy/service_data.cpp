@@ -20,8 +20,8 @@ model::Service with_declared_data(model::Service service, const model::Service& 
 }  // namespace
 
 ServiceData::ServiceData(const ServiceSpec& spec, const model::Service& requested, const Request& request) {
-  model::Service service = with_declared_data(spec.service, requested);
-  const stackfile::DataPlaces places(spec.volumes, request.shared);
+  model::Service service = with_declared_data(spec, requested);
+  const stackfile::DataPlaces places(spec.volume_definitions, request.shared);
   kept = places.of(service);
   // Swarm itself keeps a task where it can reach its cluster volume.
   std::erase_if(service.volumes, [](const model::Mount& mount) { return mount.type == "cluster"; });
@@ -37,8 +37,8 @@ ServiceData::ServiceData(const ServiceSpec& spec, const model::Service& requeste
 
 std::string ServiceData::place_of(const Node& node) const {
   if (has_one_place_) return "the only " + level_;
-  const std::string_view label = level_ == "node" ? "" : docker::label_of(node.attributes.labels, level_);
-  return label.empty() ? node.name : std::string(label);
+  const std::string_view label = level_ == "node" ? "" : live::label_of(node, level_);
+  return label.empty() ? node.hostname : std::string(label);
 }
 
 std::set<std::string> ServiceData::places_of(const Nodes& nodes) const {
@@ -55,7 +55,7 @@ Nodes ServiceData::without_data(Nodes nodes, const Nodes& homes) const {
 
 left_data::StoredData ServiceData::on(const Nodes& nodes) const {
   left_data::StoredData data = stored;
-  for (const Node* node : nodes) data.nodes.insert(node->name);
+  for (const Node* node : nodes) data.nodes.insert(node->hostname);
   if (level_ != "node") data.places = places_of(nodes);
   return data;
 }
@@ -63,7 +63,7 @@ left_data::StoredData ServiceData::on(const Nodes& nodes) const {
 ServiceData data_of_running(const RunningService& running, const model::Service& requested, const Request& request) {
   ServiceSpec spec = running;
   if (std::ranges::none_of(running.tasks, &Task::has_run))
-    std::erase_if(spec.service.volumes, [&](const model::Mount& mount) {
+    std::erase_if(spec.volumes, [&](const model::Mount& mount) {
       return std::ranges::any_of(
           running.tasks, [&](const Task& task) { return task.error.ends_with("does not exist: " + *mount.source); });
     });
@@ -85,28 +85,28 @@ Nodes homes_of(const RunningService& running, const Swarm& swarm) {
 std::string pin_lines(const RequestedStack& stack, const RequestedService& service, const Node& node) {
   if (!stack.is_converted())
     return fmt::format("Add this under services.{}.deploy.placement.constraints in {}:\n  - node.hostname == {}",
-                       service.key, stack.file, node.name);
+                       service.key(), stack.file, node.hostname);
   const auto is_own_name = [&](const model::Attachment& network) {
     return std::ranges::any_of(network.aliases, [&](const model::Text& alias) {
-      return *alias != service.key && service.key.starts_with(*alias + "-");
+      return *alias != service.key() && service.key().starts_with(*alias + "-");
     });
   };
-  if (std::ranges::any_of(service.service.networks, is_own_name))  // It is split into zones.
+  if (std::ranges::any_of(service.networks, is_own_name))  // It is split into zones.
     return fmt::format(
         "Give one node in each zone a label under [cluster.labels], here {}.\n"
         "Add that label to the service's `where`, and run swarmplan plan and labels.sh again.",
-        node.name);
+        node.hostname);
   return fmt::format("Write this under [{}.{}] in the spec:\n  where = \"node.hostname == {}\"", stack.services_table,
-                     service.key, node.name);
+                     service.key(), node.hostname);
 }
 
 bool is_quorum_member(const Check& check, const RequestedStack& stack, const RequestedService& service) {
-  if (check.request.spec && check.request.spec->members.contains(service.name())) return true;
+  if (check.request.spec && check.request.spec->members.contains(service.name)) return true;
   std::vector<systems::NamedService> services;
   for (const RequestedService& each : stack.services)
-    services.push_back(systems::with_hostname(each.service, each.service.other_keys, stack.name));
+    services.push_back(systems::with_hostname(each, each.other_keys, stack.name));
   return std::ranges::any_of(systems::recognise_quorums(services), [&](const model::DataQuorum& quorum) {
-    return std::ranges::count(quorum.services, service.name()) > 0;
+    return std::ranges::count(quorum.services, service.name) > 0;
   });
 }
 

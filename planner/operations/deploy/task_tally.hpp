@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/operations/deploy/swarm.hpp"
+#include "planner/operations/deploy/live_terms.hpp"
 
 namespace planner::deploy {
 
@@ -18,6 +18,7 @@ struct Tally {
   std::vector<const Task*> outdated;
   /// The newest errors: of a task with the present spec, and of any task.
   std::string own_error, last_error;
+  const Task* last_failure = nullptr;  // It has `last_error`.
 
   int up() const { return static_cast<int>(running.size()) + finished; }
   int open() const { return static_cast<int>(starting.size() + outdated.size()); }
@@ -28,7 +29,9 @@ struct Tally {
 };
 
 /// `runs_once` says that the service must finish. The tasks with the IDs in `replaced` count as outdated.
-Tally tally_of(const RunningService& service, bool runs_once, const std::set<std::string>& replaced = {});
+/// The errors leave out the tasks with the IDs in `earlier`.
+Tally tally_of(const RunningService& service, bool runs_once, const std::set<std::string>& replaced = {},
+               const std::set<std::string>& earlier = {});
 
 /// Returns the number of tasks that must run or finish. For a global service, the tasks that exist say it.
 int wanted_tasks(const RunningService& service, const Tally& tally);

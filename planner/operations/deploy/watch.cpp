@@ -7,9 +7,8 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
+#include "planner/analysis/outage/task_errors.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/input/live/moment.hpp"
-#include "planner/operations/deploy/spec_differences.hpp"
 
 namespace planner::deploy {
 namespace {
@@ -25,21 +24,34 @@ double seconds_of_update(const RunningService& service, const std::string& key) 
 
 std::string forced_update(const std::string& name) { return "docker service update --force --detach " + name; }
 
-/// A task that has never started has no logs.
-std::string first_step(const std::string& name, const std::string& why) {
-  if (why.find("user specified IP address is supported only") != std::string::npos)
-    return "A node has a local network with the name of the stack's. If Compose runs the project there, run docker "
-           "compose down, and deploy again";
-  if (why.find("No such image") == std::string::npos) return "docker service logs --tail 50 " + name;
-  return "A node lacks the image, and cannot pull it. Check the registry. If it needs a login, add "
-         "--with-registry-auth";
+/// Returns the task that shows why the service is not ready, or null.
+const Task* task_at_fault(const Tally& tally) {
+  const Task* pending = tally.pending();
+  return pending != nullptr && !pending->error.empty() ? pending : tally.last_failure;
+}
+
+std::string as_sentence(std::string_view clause) {
+  return fmt::format("{}{}.", text::upper(clause.substr(0, 1)), clause.substr(1));
+}
+
+/// Only a task that has started has a log. For the others, the table of errors knows the cause.
+std::string first_steps(const std::string& name, const Task* task, bool stores_logins) {
+  const std::string logs = "docker service logs --tail 50 ";
+  if (task == nullptr) return logs + name;
+  const outage::TaskError* known = outage::find_task_error(task->error);
+  if (known == nullptr || known->command.starts_with(logs))
+    return task->has_run() ? logs + task->id : "docker service ps --no-trunc " + name;
+  std::string steps = as_sentence(known->meaning) + " " + as_sentence(known->fix);
+  if (known->of_pull && !stores_logins) steps += "\nIf the nodes need your login, add --with-registry-auth";
+  return task->has_run() ? steps + "\n" + logs + task->id : steps;
 }
 
 /// Returns lines on what Swarm does with a health check and Compose does not, if that check keeps the service down.
 std::string advice_on_check(const Tally& tally) {
   const bool has_failed = tally.own_error.find("unhealthy") != std::string::npos ||
                           tally.own_error.find("health check") != std::string::npos;
-  if (!has_failed && (!tally.failed.empty() || std::ranges::count(tally.starting, "starting", &Task::state) == 0))
+  if (!has_failed &&
+      (!tally.failed.empty() || std::ranges::count(tally.starting, TaskPhase::starting, &Task::phase) == 0))
     return "";
   return "\nSwarm stops a task whose health check fails. If it needs longer to start, raise healthcheck.start_period."
          "\nThe name of a service resolves only once its check has passed, so the check must not need that name, also "
@@ -49,7 +61,7 @@ std::string advice_on_check(const Tally& tally) {
 /// Returns the settings in which the service differs from what the deploy has sent or compared.
 std::vector<std::string> settings_apart(const ServiceChange& change, const RunningService& service) {
   std::vector<std::string> settings;
-  const bool is_scheduled = model::is_scheduled(change.requested->service);
+  const bool is_scheduled = model::is_scheduled(*change.requested);
   for (const Difference& difference : differences_of(*service.comparable, *change.target.comparable))
     if (!is_scheduled || (difference.setting != "deploy.replicas" && difference.setting != "deploy.labels"))
       settings.push_back(difference.setting);
@@ -59,19 +71,11 @@ std::vector<std::string> settings_apart(const ServiceChange& change, const Runni
   return settings;
 }
 
-/// Returns true if only its constraints keep the task from a node.
-bool waits_for_constraints(const Task& task) {
-  const auto is_named = [&](const char* cause) { return task.error.find(cause) != std::string::npos; };
-  return task.error.starts_with("no suitable node") &&
-         std::ranges::none_of(std::array{"insufficient", "max replicas", "host-mode", "platform", "plugin", "volume"},
-                              is_named);
-}
-
 /// A task on a node that the service must leave has the present settings, and is outdated all the same.
 std::set<std::string> tasks_to_replace(const ServiceChange& change, const RunningService& service, const Swarm& swarm) {
   std::set<std::string> ids = change.replaced;
   if (std::ranges::all_of(service.tasks, &Task::has_current_placement)) return ids;
-  const Nodes fitting = fitting_nodes(swarm, service.service);
+  const Nodes fitting = fitting_nodes(swarm, service);
   for (const Task& task : service.tasks)
     if (task.is_live() && !task.node.empty() && std::ranges::count(fitting, task.node, &Node::id) == 0)
       ids.insert(task.id);
@@ -80,14 +84,15 @@ std::set<std::string> tasks_to_replace(const ServiceChange& change, const Runnin
 
 }  // namespace
 
-Watch::Watch(const Swarm& before, double now, int patience) : patience_(patience) {
-  for (const auto& [name, service] : before.services) {
+Watch::Watch(const Swarm& before, double now, int patience, bool stores_logins)
+    : patience_(patience), stores_logins_(stores_logins) {
+  for (const RunningService& service : before.services) {
     note_earlier_crashes(service);
     for (const Task& task : service.tasks) {
       old_tasks_.insert(task.id);
       if (task.has_ended()) old_failures_.insert(task.id);
-      const std::int64_t age = std::max({before.clock, service.changed, task.changed}) - task.changed;
-      if (task.state == "running") running_since_[task.id] = now - static_cast<double>(age);
+      const std::int64_t age = std::max({before.latest, service.changed, task.changed}) - task.changed;
+      if (task.is_running()) running_since_[task.id] = now - static_cast<double>(age);
     }
   }
   begin(now);
@@ -97,11 +102,11 @@ Watch::Watch(const Swarm& before, double now, int patience) : patience_(patience
 void Watch::note_earlier_crashes(const RunningService& service) {
   std::vector<double> lives;
   for (const Task& task : service.tasks)
-    if (const auto life = static_cast<double>(task.changed - live::moment_of(task.created + "Z"));
+    if (const auto life = static_cast<double>(task.changed - task.created);
         task.is_current && task.state == "failed" && life >= kLongWatch && kBeyondLongestLife * life <= patience_)
       lives.push_back(life);
   if (lives.size() < kMostLateFailures) return;
-  history_[service.name()] = {
+  history_[service.name] = {
       .has_started = true, .late_failures = kMostLateFailures - 1, .longest_life = std::ranges::max(lives)};
 }
 
@@ -147,8 +152,8 @@ bool Watch::is_stuck(const Look& look) const {
   const Task* task = look.tally.pending();
   const bool is_forgotten = task != nullptr && (old_tasks_.contains(task->id) || task->changed < look.service.changed);
   std::optional<double>& since = look.history.stuck_since;
-  if (!is_forgotten || !waits_for_constraints(*task) ||
-      usable_nodes(fitting_nodes(look.swarm, look.service.service)).empty())
+  if (!is_forgotten || !outage::waits_only_for_a_node(task->error) ||
+      usable_nodes(fitting_nodes(look.swarm, look.service)).empty())
     since.reset();
   else if (!since)
     since = look.now;
@@ -167,12 +172,12 @@ std::optional<Watch::Verdict> Watch::judge_spec(const Look& look) const {
   return Verdict{Health::failed,
                  fmt::format("it differs from your files in {}, and has the image {}. Another deploy or a change by "
                              "hand may have overwritten it",
-                             text::enumerate(apart), shown_image(*look.service.service.image))};
+                             text::enumerate(apart), shown_image(*look.service.image))};
 }
 
 /// Swarm replaces no further task while it waits for one that no node can take.
 Watch::Verdict Watch::judge_left_down(const Look& look) const {
-  const auto old = static_cast<std::size_t>(std::ranges::count(look.tally.outdated, "running", &Task::state));
+  const auto old = static_cast<std::size_t>(std::ranges::count_if(look.tally.outdated, &Task::is_running));
   if (old == 0) return {};
   if (std::exchange(look.history.held_up_tasks, old) != old || look.tally.pending() == nullptr)
     look.history.held_up_since = look.now;
@@ -198,7 +203,7 @@ Watch::Verdict Watch::judge_missing_tasks(const Look& look) const {
   if (reason.ends_with("exit code 0"))
     verdict.advice = "If it should run only once, set deploy.restart_policy.condition to none.";
   if (const Task* task = tally.pending(); task != nullptr && old_tasks_.contains(task->id))
-    verdict.advice = forced_update(look.service.name()) + "  # when a node can take its task";
+    verdict.advice = forced_update(look.service.name) + "  # when a node can take its task";
   return verdict;
 }
 
@@ -223,11 +228,11 @@ Watch::Verdict Watch::judge_running_tasks(const Look& look) const {
 
 Watch::Verdict Watch::judge_service(const Look& look) const {
   const Tally& tally = look.tally;
-  const std::string& name = look.service.name();
+  const std::string& name = look.service.name;
   const int wanted = wanted_tasks(look.service, tally);
   const bool is_stuck_now = is_stuck(look);
   if (std::optional<Verdict> verdict = judge_spec(look)) return *verdict;
-  if (model::is_scheduled(look.change.requested->service)) return {};
+  if (model::is_scheduled(*look.change.requested)) return {};
   if (look.change.is_left_down) return judge_left_down(look);
   // Swarm pauses an update even if the task ends well.
   if (has_finished(look.service, tally)) return {Health::ready, "it has finished"};
@@ -235,7 +240,7 @@ Watch::Verdict Watch::judge_service(const Look& look) const {
     return {Health::failed,
             "its update is paused: " + (tally.last_error.empty() ? look.service.update_message : tally.last_error),
             "docker service rollback --detach " + name};
-  if (tally.abandoned > 0 && tally.up() < wanted && look.service.service.is_job())
+  if (tally.abandoned > 0 && tally.up() < wanted && look.service.is_job())
     return {Health::failed, "it has failed: " + tally.own_error,
             "docker service rm " + name + "  # otherwise a new leader of the Swarm runs it again"};
   if (tally.abandoned > 0 && tally.up() < wanted)
@@ -250,17 +255,16 @@ Watch::Verdict Watch::judge_service(const Look& look) const {
     return {Health::failed,
             "its task stays pending although a node can take it, because the service was updated meanwhile",
             forced_update(name) + "  # starts a new task"};
-  if (look.service.service.is_global() && wanted == 0) {
-    if (!usable_nodes(fitting_nodes(look.swarm, look.service.service)).empty())
-      return {Health::waiting, "it has no task yet"};
-    return {look.service.service.ports.empty() ? Health::ready : Health::failed,
+  if (look.service.is_global() && wanted == 0) {
+    if (!usable_nodes(fitting_nodes(look.swarm, look.service)).empty()) return {Health::waiting, "it has no task yet"};
+    return {look.service.ports.empty() ? Health::ready : Health::failed,
             "it has no task, because no active node meets its constraints"};
   }
   return tally.open() > 0 || tally.up() != wanted ? judge_missing_tasks(look) : judge_running_tasks(look);
 }
 
 void Watch::add_verdict(const Look& look, const Verdict& verdict, Progress& progress) const {
-  const std::string& name = look.service.name();
+  const std::string& name = look.service.name;
   const Tally& tally = look.tally;
   progress.health = std::max(progress.health, verdict.health);
   const bool is_news =
@@ -274,11 +278,15 @@ void Watch::add_verdict(const Look& look, const Verdict& verdict, Progress& prog
   }
   const bool has_failed_before = look.change.action == Action::none && !tally.failed.empty() &&
                                  old_failures_.contains(tally.failed.back()->id) && look.change.settings.empty();
+  const Task* at_fault = task_at_fault(tally);
   progress.problems.push_back(
       {name,
        fmt::format("{}: {}{}{}", name, has_failed_before ? "it failed earlier, and has not changed: " : "", verdict.why,
                    verdict.detail),
-       first_step(name, verdict.why) + (verdict.advice.empty() ? "" : "\n") + verdict.advice + advice_on_check(tally)});
+       first_steps(name, at_fault, stores_logins_) + (verdict.advice.empty() ? "" : "\n") + verdict.advice +
+           advice_on_check(tally),
+       {},
+       at_fault != nullptr && at_fault->has_run() ? at_fault->id : ""});
   const bool is_retried =
       !tally.failed.empty() && tally.abandoned == 0 && settings_apart(look.change, look.service).empty();
   if (!look.change.runs_once() || !is_retried) return;
@@ -293,9 +301,12 @@ Progress Watch::judge(std::span<const ServiceChange* const> services, const Swar
                       int longest_watch) {
   Progress progress;
   std::vector<Look> looks;
+  const std::set<std::string> none;
   for (const ServiceChange* change : services) {
     if (const RunningService* service = swarm.find_service(change->name())) {
-      Tally tally = tally_of(*service, change->runs_once(), tasks_to_replace(*change, *service, swarm));
+      // What failed before this deploy sent the service says nothing about this deploy.
+      Tally tally = tally_of(*service, change->runs_once(), tasks_to_replace(*change, *service, swarm),
+                             change->action == Action::none ? none : old_failures_);
       looks.push_back({*change, *service, swarm, std::move(tally), history_[change->name()], now, longest_watch});
       note_tasks(looks.back());
     } else {

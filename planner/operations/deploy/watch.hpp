@@ -38,7 +38,8 @@ struct Progress {
 class Watch {
  public:
   /// `before` is the Swarm before the deploy. The wait ends after `patience` seconds without progress.
-  Watch(const Swarm& before, double now, int patience);
+  /// `stores_logins` says that --with-registry-auth is given, so that no advice names it.
+  Watch(const Swarm& before, double now, int patience, bool stores_logins = false);
 
   /// Begins to wait for other services.
   void begin(double now);
@@ -87,6 +88,7 @@ class Watch {
   void add_verdict(const Look& look, const Verdict& verdict, Progress& progress) const;
 
   int patience_;
+  bool stores_logins_;
   double deadline_ = 0;
   int most_progress_ = 0, replaced_tasks_ = 0;
   bool is_any_starting_ = false;  // Others may fail until that service has its image and has passed its check.

@@ -10,11 +10,11 @@
 namespace planner::pipeline {
 namespace {
 
-void adopt_labels(const model::Cluster& planned, live::Dump& dump) {
+void adopt_labels(const model::Cluster& planned, live::Swarm& dump) {
   std::map<std::string, const model::Service*> declared;
   for (const model::Service& service : planned.services)
     declared.emplace(model::name_in_swarm(planned, service.name), &service);
-  for (live::DumpedService& running : dump.services) {
+  for (live::RunningService& running : dump.services) {
     const auto found = declared.find(running.name);
     if (found == declared.end()) continue;
     for (const std::string_view key : {model::kDataLabel, model::kOptionalLabel}) {
@@ -27,7 +27,7 @@ void adopt_labels(const model::Cluster& planned, live::Dump& dump) {
 }
 
 /// Maps the nodes of the spec to those that run under their names.
-std::map<model::NodeIndex, model::NodeIndex> running_nodes(const model::Topology& planned, const live::Dump& dump,
+std::map<model::NodeIndex, model::NodeIndex> running_nodes(const model::Topology& planned, const live::Swarm& dump,
                                                            const model::Topology& running) {
   std::map<std::string, model::NodeIndex> by_name;
   for (const model::NodeIndex node : running.nodes.indices()) by_name.emplace(running.nodes[node].id, node);
@@ -64,7 +64,7 @@ int needed_as_planned(const model::Cluster& planned, const model::DataQuorum& qu
   return quorum.needed_of(members);
 }
 
-void adopt_quorums(const model::Cluster& planned, const live::Dump& dump, model::Cluster& running) {
+void adopt_quorums(const model::Cluster& planned, const live::Swarm& dump, model::Cluster& running) {
   const auto is_absent = [&](const std::string& name) {
     return std::ranges::count(running.services, name, &model::Service::name) == 0;
   };
@@ -87,7 +87,7 @@ void adopt_quorums(const model::Cluster& planned, const live::Dump& dump, model:
 
 }  // namespace
 
-Opened open_beside_spec(live::Dump dump, const model::Cluster& planned, model::InputFiles inputs) {
+Opened open_beside_spec(live::Swarm dump, const model::Cluster& planned, model::InputFiles inputs) {
   adopt_labels(planned, dump);
   inputs.places.shared.insert(inputs.places.shared.end(), planned.shared.begin(), planned.shared.end());
   Opened opened = open_dump(std::move(dump), inputs);

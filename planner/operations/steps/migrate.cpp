@@ -44,7 +44,7 @@ std::vector<text::Finding> refuse_steps(const Opened& opened, std::string_view f
   if (opened.dump && live::lacks_leader(*opened.dump))
     return refusal("Docker says that this Swarm has no leader, so nothing can be changed",
                    "first get the quorum back: swarmplan report on this file says how");
-  if (opened.dump && std::ranges::any_of(opened.dump->nodes, [](const live::DumpedNode& node) {
+  if (opened.dump && std::ranges::any_of(opened.dump->nodes, [](const live::Node& node) {
         return node.source > live::NodeSource::node_ls;
       }))
     return refusal("the steps name every node, and this text does not list them all",

@@ -27,7 +27,7 @@ model::InputFiles with_stack_name(model::InputFiles inputs, const std::string& n
 }
 
 Opened without_services(Opened running, const Names& names) {
-  std::erase_if(running.dump->services, [&](const live::DumpedService& each) { return names.contains(each.name); });
+  std::erase_if(running.dump->services, [&](const live::RunningService& each) { return names.contains(each.name); });
   return running;
 }
 
@@ -111,9 +111,9 @@ void add_tasks(const Opened& running, model::Cluster& cluster) {
 
 /// Restores the dump's services, which show unfinished updates, and the replica counts, which are all that is known of
 /// some services.
-void add_dumped_services(const live::Dump& running, live::Dump& dump) {
-  for (const live::DumpedService& service : running.services)
-    if (!service.listed) dump.services.push_back(service);
+void add_dumped_services(const live::Swarm& running, live::Swarm& dump) {
+  for (const live::RunningService& service : running.services)
+    if (!service.listed) dump.services.emplace_back(service).tasks.clear();
   dump.counts = running.counts;
 }
 

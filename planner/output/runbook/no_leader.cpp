@@ -155,7 +155,7 @@ report::Story no_leader_story(const std::optional<live::NoLeader>& observed, int
   return {"quorum-lost", "what to do", "any Swarm", std::move(steps.sections), columns};
 }
 
-JsonText no_leader_json(const live::Dump& dump, std::span<const text::Finding> findings) {
+JsonText no_leader_json(const live::Swarm& dump, std::span<const text::Finding> findings) {
   const live::NoLeader& lost = *dump.no_leader;
   const auto or_null = [](const std::string& value) { return value.empty() ? Json(nullptr) : Json(value); };
   Json known = Json::array(), found = Json::array();
@@ -194,7 +194,7 @@ std::string no_leader_steps(const std::optional<live::NoLeader>& lost, int colum
   return terminal_lines(report::story_text(no_leader_story(lost, columns))).text();
 }
 
-std::string no_leader_report(const live::Dump& dump, std::span<const text::Finding> findings, std::string_view emitter,
+std::string no_leader_report(const live::Swarm& dump, std::span<const text::Finding> findings, std::string_view emitter,
                              int columns) {
   if (emitter == "report-json") return no_leader_json(dump, findings).text();
   report::Story story = no_leader_story(dump.no_leader, columns);

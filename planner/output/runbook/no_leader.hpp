@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "planner/base/text/finding.hpp"
-#include "planner/input/live/dump.hpp"
+#include "planner/input/live/swarm.hpp"
 
 namespace planner::runbook {
 
@@ -18,7 +18,7 @@ std::string no_leader_steps(const std::optional<live::NoLeader>& lost, int colum
 /// Returns the steps as a report on `dump`, the parsed output of docker commands, in which `no_leader` must be set.
 /// `emitter` selects the format: "report-text", "report-markdown", "report-html" or "report-json". For other formats
 /// the result is empty. JSON has the known managers and the lint `findings` in place of the steps.
-std::string no_leader_report(const live::Dump& dump, std::span<const text::Finding> findings, std::string_view emitter,
+std::string no_leader_report(const live::Swarm& dump, std::span<const text::Finding> findings, std::string_view emitter,
                              int columns);
 
 }  // namespace planner::runbook

@@ -15,18 +15,18 @@
 namespace planner::rules {
 namespace {
 
-using DumpedNodes = std::vector<const live::DumpedNode*>;
+using DumpedNodes = std::vector<const live::Node*>;
 
 constexpr std::int64_t kTogether = 600;  // The unit is seconds. A long heartbeat lets nodes go down minutes apart.
 
-bool is_marked_down(const live::DumpedNode* node) { return node->state == "down" || node->state == "disconnected"; }
+bool is_marked_down(const live::Node* node) { return node->state == "down" || node->state == "disconnected"; }
 
 /// Returns true if two or more nodes went down at about the latest time, as far as the dump has times. Other nodes may
 /// have been down for long.
 bool went_down_together(const DumpedNodes& nodes) {
   std::int64_t last = 0;
-  for (const live::DumpedNode* node : nodes) last = std::max(last, node->changed);
-  const auto is_recent = [&](const live::DumpedNode* node) {
+  for (const live::Node* node : nodes) last = std::max(last, node->changed);
+  const auto is_recent = [&](const live::Node* node) {
     return node->changed == 0 || node->changed + kTogether >= last;
   };
   return std::ranges::count_if(nodes, is_recent) > 1;
@@ -34,7 +34,7 @@ bool went_down_together(const DumpedNodes& nodes) {
 
 std::string cause_in_words(const DumpedNodes& down, const DumpedNodes& managers, bool with_managers) {
   std::vector<std::string> names;
-  for (const live::DumpedNode* node : down) names.push_back(live::name_of(*node));
+  for (const live::Node* node : down) names.push_back(live::name_of(*node));
   std::ranges::sort(names);
   const std::string& endpoint = managers.front()->manager->endpoint;
   const std::string route =
@@ -48,7 +48,7 @@ std::string cause_in_words(const DumpedNodes& down, const DumpedNodes& managers,
 }
 
 /// Several managers that have a quorum reach each other, so their addresses are unlikely to have changed.
-std::vector<std::string> steps_in_words(const DumpedNodes& managers, const live::Dump& dump) {
+std::vector<std::string> steps_in_words(const DumpedNodes& managers, const live::Swarm& dump) {
   const bool several = managers.size() > 1;
   const std::string route = "check the route, the VPN and the firewall for port 2377/tcp";
   const std::string address = fmt::format(
@@ -67,16 +67,15 @@ std::string fix_in_words(const std::vector<std::string>& steps) {
 
 }  // namespace
 
-std::optional<DownTogether> down_together(const live::Dump& dump) {
+std::optional<DownTogether> down_together(const live::Swarm& dump) {
   DumpedNodes managers;
   DumpedNodes workers;
-  for (const live::DumpedNode& node : dump.nodes) {
+  for (const live::Node& node : dump.nodes) {
     if (node.manager && !live::is_replaced(node)) managers.push_back(&node);
     if (!node.manager && !live::awaits_promotion(node)) workers.push_back(&node);
   }
   // A lost quorum must be fixed first.
-  const auto votes =
-      std::ranges::count_if(managers, [](const live::DumpedNode* node) { return !live::is_down(*node); });
+  const auto votes = std::ranges::count_if(managers, [](const live::Node* node) { return !live::is_down(*node); });
   if (2 * votes <= std::ssize(managers) || !std::ranges::all_of(workers, is_marked_down)) return std::nullopt;
   const bool with_managers = std::ranges::all_of(managers, is_marked_down);
   if (!with_managers && !went_down_together(workers)) return std::nullopt;

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "planner/input/live/dump.hpp"
+#include "planner/input/live/swarm.hpp"
 
 namespace planner::rules {
 
@@ -21,7 +21,7 @@ struct DownTogether {
 
 /// Looks for such an outage in `dump`, the captured output of Docker commands. Returns nullopt if there is none, or if
 /// the managers have no quorum, which must be fixed first.
-std::optional<DownTogether> down_together(const live::Dump& dump);
+std::optional<DownTogether> down_together(const live::Swarm& dump);
 
 /// Other lint findings that result from the outage give this text as their fix.
 inline constexpr std::string_view kNodesFirst = "first bring back the nodes that are down, as all-nodes-down says";

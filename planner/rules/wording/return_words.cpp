@@ -44,7 +44,7 @@ std::vector<std::string> managers_to_start(const Facts& facts) {
 std::string still_running_words(const Facts& facts) {
   if (!facts.dump) return {};
   std::vector<std::string> names;
-  for (const live::DumpedNode& node : facts.dump->nodes)
+  for (const live::Node& node : facts.dump->nodes)
     if (node.manager && live::is_down(node) && !live::is_replaced(node) && node.state == "ready")
       names.push_back(live::name_of(node));
   if (names.empty()) return {};
@@ -54,9 +54,9 @@ std::string still_running_words(const Facts& facts) {
       text::enumerate(names));
 }
 
-std::string restart_voter_words(const live::Dump& dump, const live::DumpedNode& node) {
+std::string restart_voter_words(const live::Swarm& dump, const live::Node& node) {
   int managers = 0, up = 0;
-  for (const live::DumpedNode& each : dump.nodes) {
+  for (const live::Node& each : dump.nodes) {
     managers += each.manager ? 1 : 0;
     up += each.manager && !live::is_down(each) ? 1 : 0;
   }
@@ -70,15 +70,15 @@ std::string restart_voter_words(const live::Dump& dump, const live::DumpedNode& 
          restart;
 }
 
-std::string id_word(const live::DumpedNode& node) {
+std::string id_word(const live::Node& node) {
   const bool made_up = node.source != live::NodeSource::inspect && node.id.find_first_of("-.:") != std::string::npos;
   return made_up ? "ID" : text::shell_word(node.id);
 }
 
-std::string certificate_words(const live::Dump& dump) {
+std::string certificate_words(const live::Swarm& dump) {
   constexpr std::int64_t day = 86400;
-  const live::DumpedNode* longest = nullptr;
-  for (const live::DumpedNode& node : dump.nodes)
+  const live::Node* longest = nullptr;
+  for (const live::Node& node : dump.nodes)
     if (live::is_down(node) && !live::is_replaced(node) && node.changed > 0 &&
         (longest == nullptr || node.changed < longest->changed))
       longest = &node;

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/input/live/dump.hpp"
+#include "planner/input/live/swarm.hpp"
 #include "planner/rules/facts.hpp"
 
 namespace planner::rules {
@@ -18,7 +18,7 @@ std::string never_return_words(int need, const std::vector<std::string>& down);
 /// "; fra-1 is down for 40 days at least: …" for the node that is down longest, if its certificate may have expired;
 /// else nothing. A node renews it when 50 to 80 % of its time are over, so 20 % are left when the node goes
 /// down. Source: github.com/moby/swarmkit ca/renewer.go
-std::string certificate_words(const live::Dump& dump);
+std::string certificate_words(const live::Swarm& dump);
 
 /// The names of the managers whose machine has joined again as another node.
 std::vector<std::string> replaced_managers(const Facts& facts);
@@ -30,7 +30,7 @@ std::vector<std::string> managers_to_start(const Facts& facts);
 std::string still_running_words(const Facts& facts);
 
 /// What to do for a manager that is Down and Reachable.
-std::string restart_voter_words(const live::Dump& dump, const live::DumpedNode& node);
+std::string restart_voter_words(const live::Swarm& dump, const live::Node& node);
 
 /// How a Swarm gets a manager in place of one that it has lost. The restart stops the containers of that worker.
 inline constexpr std::string_view kPromoteWorker =
@@ -38,6 +38,6 @@ inline constexpr std::string_view kPromoteWorker =
     "Restart Docker there, then promote it.";
 
 /// The id of a node for a command; "ID" if the input has none.
-std::string id_word(const live::DumpedNode& node);
+std::string id_word(const live::Node& node);
 
 }  // namespace planner::rules

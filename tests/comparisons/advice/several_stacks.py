@@ -4,6 +4,7 @@ import os
 import pathlib
 import random
 import re
+import shutil
 import sys
 import unittest
 
@@ -67,6 +68,7 @@ class Verdicts(InOwnFolder):
             self.assertIn("the unknown variables of shop_web name nothing in another stack", said)
             self.assertNotIn("login_db", said)
 
+    @unittest.skipUnless(shutil.which("docker"), "drift compares services with Docker's client")
     def test_drift_prints_no_value_of_an_env_file(self):
         stack_file("shop/stack.yml", web={"image": "acme/web:${TAG}", "environment": ["A=${KEY}", "KEY"],
                                           "command": "serve ${KEY}"})

@@ -127,11 +127,18 @@ class Layouts(unittest.TestCase):
             with self.subTest(files):
                 self.assertEqual(nodes_and_services(*files.split()), content)
 
-    def test_an_imported_spec_equals_its_snapshot(self):
-        with in_copy_of(RELEASES / "6f390538/files"):
-            swarmplan("drift", "imported.toml", "snapshot.json")
-            swarmplan("drift", "formatted.toml", "snapshot.json", code=1)
+    @unittest.skipUnless(shutil.which("docker"), "drift compares services with Docker's client")
+    def test_an_imported_spec_has_the_nodes_and_numbers_of_its_snapshot(self):
+        def differences(spec):
+            drift = swarmplan("drift", spec, "snapshot.json", "--format", "json", code=1)
+            return {each.get("what", each["kind"]) if each["kind"] == "service" else "node"
+                    for each in json.loads(drift.stdout)["differences"]}
 
+        with in_copy_of(RELEASES / "6f390538/files"):
+            self.assertEqual(differences("imported.toml") & {"node", "service", "image", "replicas", "ports"}, set())
+            self.assertIn("node", differences("formatted.toml"))
+
+    @unittest.skipUnless(shutil.which("docker"), "drift compares services with Docker's client")
     def test_the_services_that_the_last_release_deployed_equal_their_spec(self):
         """The managers of that Swarm are not drained."""
         with in_copy_of(RELEASES / "9768b946/files"):

@@ -170,7 +170,6 @@ class LocalData(OnSwarm):
         write_stack("shop.yml", db=database("node.hostname == n2"))
         self.deploy(0, "--check", "-c", "shop.yml", "shop")
 
-    @without_client
     def test_drift_names_only_commands_that_guard_the_data(self):
         stack = {"services": {"db": database("node.labels.db == true")}}
         stack["services"]["db"]["volumes"] = [{"type": "volume", "source": "data", "target": ROWS}]

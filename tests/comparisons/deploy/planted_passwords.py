@@ -6,9 +6,11 @@ import json
 import os
 import pathlib
 import re
+import shutil
 import string
 import sys
 import textwrap
+import unittest
 
 import yaml
 
@@ -185,6 +187,7 @@ class InSwarm(Planted):
         self.assert_clean([*in_formats("text json", "drift", "cluster.toml", "swarm.json"),
                            ["stack", "--from-live", "shop", "swarm.json"]])
 
+    @unittest.skipUnless(shutil.which("docker"), "drift compares services with Docker's client")
     def test_a_mask_is_no_difference_and_no_value(self):
         words, script = ["serve", "--password", MARK, "--port", "80"], f"redis-cli -a {MARK} ping $HOST"
         self.start("web", {"Args": words, "Healthcheck": {"Test": ["CMD-SHELL", script]}}, {"backup.token": MARK})
@@ -202,6 +205,7 @@ class InSwarm(Planted):
         edit("stack.yml", "'80'", "'81'")
         self.assertEqual(self.differences(), {"command"})
 
+    @unittest.skipUnless(shutil.which("docker"), "drift compares services with Docker's client")
     def test_a_snapshot_lets_nobody_test_a_guess_of_a_secret(self):
         write("compose.yml", "services: {web: {image: 'web:1', secrets: [key]}}\nsecrets: {key: {file: key.txt}}\n")
         write("key.txt", "summer2026")
@@ -217,7 +221,7 @@ class InSwarm(Planted):
         self.assertEqual(written["secrets"], {"shop_key": {"external": True, "name": "shop_key-${SHOP_KEY_NAME_1:?}"}})
         write("key.txt", "winter2027")
         drift = run([SWARMPLAN, "drift", "--live"], self.swarm.environment).stdout
-        self.assertIn("secret shop_key-***masked***", drift)
+        self.assertIn("secret key differs", drift)
         self.assertNotRegex(drift, "key-[0-9a-f]{12}")
 
     @staticmethod

@@ -1,13 +1,19 @@
 """Controls and observes the machines of in_lab. It reaches the engines by their sockets, and not as swarmplan does."""
+import contextlib
 import io
+
 import json
 import os
 import pathlib
+import pty
+
 import shutil
 import socket
 import subprocess
 import tarfile
 import time
+import urllib.request
+
 
 HOME = pathlib.Path(os.environ["HOME"])
 REGISTRY = os.environ["LAB_REGISTRY"]
@@ -118,6 +124,19 @@ class Registry:
         docker("rmi", image)
         return image
 
+    def push_for(self, architecture, name):
+        """Pushes an index that lists the image for this architecture alone."""
+        image, (repository, tag) = self.push(name), name.split(":")
+        url, prefix = f"http://{REGISTRY}/v2/{repository}/manifests/{tag}", "application/vnd.docker.distribution."
+        direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+        with direct.open(urllib.request.Request(url, headers={"Accept": prefix + "manifest.v2+json"})) as answer:
+            entry = {"mediaType": answer.headers["Content-Type"], "digest": answer.headers["Docker-Content-Digest"],
+                     "size": len(answer.read()), "platform": {"os": "linux", "architecture": architecture}}
+        index = {"schemaVersion": 2, "mediaType": prefix + "manifest.list.v2+json", "manifests": [entry]}
+        direct.open(urllib.request.Request(url, json.dumps(index).encode(), {"Content-Type": index["mediaType"]},
+                                           method="PUT")).close()
+        return image
+
 
 def has_old_client():
     return docker("version", "--format", "{{.Client.Version}}").startswith("20.")
@@ -197,3 +216,18 @@ def run(*words, shell=None):
     done = subprocess.run(words, env={**os.environ, **(shell or {})}, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                           stdin=subprocess.DEVNULL, text=True, check=False)
     return done.returncode, done.stdout
+
+
+def run_on_terminal(*words, typed="", shell=None):
+    """Does the same on a terminal, at which somebody has typed this text."""
+    ours, theirs = pty.openpty()
+    variables = {**{name: value for name, value in os.environ.items() if name != "CI"}, **(shell or {})}
+    with subprocess.Popen(words, env=variables, stdin=theirs, stdout=theirs, stderr=theirs) as process:
+        os.close(theirs)
+        os.write(ours, typed.encode())
+        output = b""
+        with contextlib.suppress(OSError):  # Linux reports the end of the output as an error.
+            while piece := os.read(ours, 4096):
+                output += piece
+    os.close(ours)
+    return process.returncode, output.decode()

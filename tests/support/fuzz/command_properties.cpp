@@ -155,7 +155,7 @@ std::string broken_by_pieces(std::string_view bytes) {
   const auto pieces = live::read_dump(shortened, "dump.json").dump;
   if (!pieces) return "a dump is refused only in pieces";
   const bool same = whole->nodes.size() == pieces->nodes.size() && whole->services.size() == pieces->services.size() &&
-                    whole->tasks.size() == pieces->tasks.size();
+                    all_tasks(*whole).size() == all_tasks(*pieces).size();
   return same ? "" : "a dump in pieces has other nodes, services or tasks";
 }
 

@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "planner/input/live/read_swarm.hpp"
 #include "planner/operations/deploy/change_list.hpp"
 #include "planner/operations/deploy/refusals.hpp"
 #include "planner/operations/deploy/watch.hpp"
@@ -9,13 +10,13 @@
 namespace planner::test {
 namespace {
 
-deploy::Request request_with_other_user(const deploy::Swarm& swarm) {
+deploy::Request request_with_other_user(const live::Swarm& swarm) {
   constexpr std::string_view kUser = "TaskTemplate/ContainerSpec/User";
   std::vector<deploy::Recorded> recorded;
-  for (const auto& [name, running] : swarm.services) {
-    deploy::Spec spec = *running.json;
-    deploy::set_at(spec, kUser, deploy::text_at(spec, kUser) + "x");
-    recorded.push_back({"service", deploy::text_of_spec(spec), ""});
+  for (const live::RunningService& running : swarm.services) {
+    live::Spec spec = *running.json;
+    live::set_at(spec, kUser, live::text_at(spec, kUser) + "x");
+    recorded.push_back({"service", live::text_of_spec(spec)});
   }
   deploy::Request request{.stacks = {{.name = "shop"}}};
   deploy::add_recorded(request.stacks.front(), recorded);
@@ -26,12 +27,12 @@ deploy::Request request_with_other_user(const deploy::Swarm& swarm) {
 
 std::string broken_by_engine_answer(std::string_view text) {
   const std::string list(text);
-  const std::optional<deploy::Swarm> swarm = deploy::read_swarm({list, list, list, list, list, list, list, {}, "1.41"});
+  const std::optional<live::Swarm> swarm = live::read_swarm({list, list, list, list, list, list, list, {}, "1.41"});
   if (!swarm) return "";
   const deploy::Request request = request_with_other_user(*swarm);
-  const deploy::Changes changes = deploy::plan_deploy(request, *swarm, deploy::lookups_for(request, *swarm));
+  const deploy::Changes changes = deploy::plan_deploy(request, *swarm, deploy::anonymous_lookups(request, *swarm));
   deploy::list_of_changes(changes);
-  if (!deploy::Spec::accept(deploy::json_of_deploy("checked", changes, changes.refusals))) return "a result is no JSON";
+  if (!live::Spec::accept(deploy::json_of_deploy("checked", changes, changes.refusals))) return "a result is no JSON";
   std::vector<const deploy::ServiceChange*> services;
   for (const deploy::ServiceChange& service : changes.stacks.front().services) {
     if (service.running != nullptr && !service.changes("user")) return "a changed setting is not named";

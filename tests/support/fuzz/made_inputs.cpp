@@ -157,7 +157,7 @@ std::string broken_by_dump(std::string_view text, bool any_values) {
   for (const text::Finding& finding : imported.to_mend)
     if (!any_values || finding.rule == "invalid-syntax")
       return "import prints a spec that is refused: " + finding.message;
-  const pipeline::DriftAnswer drift = pipeline::find_drift({"spec.toml", imported.spec}, {"dump.json", text}, "text");
+  const pipeline::DriftAnswer drift = pipeline::find_drift({{"spec.toml", imported.spec}, {"dump.json", text}});
   return steers_a_terminal(drift.content) ? "a control character in drift" : "";
 }
 

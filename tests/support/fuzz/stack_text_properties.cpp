@@ -56,8 +56,8 @@ std::string broken_dump_property(std::string_view text) {
   if (reading.dump.has_value() != reading.findings.empty()) return "neither a dump nor a finding, or both";
   if (!reading.dump) return broken_findings(text, reading.findings);
   if (reading.dump->nodes.empty() && !intake::is_docker_text(text)) return "a dump without a node";
-  for (const live::DumpedNode& node : reading.dump->nodes)
-    for (const live::DumpedLabel& label : node.labels) {
+  for (const live::Node& node : reading.dump->nodes)
+    for (const live::Label& label : node.labels) {
       if (outside(text, label.where)) return "a label is outside the text";
       if (text::first_byte_not_utf8(label.key + label.value)) return "a label that is not UTF-8";
     }

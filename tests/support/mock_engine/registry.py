@@ -23,6 +23,8 @@ def credentials(login: str) -> tuple[str, str] | None:
 class Registry:
     def __init__(self) -> None:
         self.is_down = False
+        self.expired: set[tuple[str, str]] = set()  # These logins are refused even for a public image.
+
         self.questions: list[str] = []  # the images that the manager was asked for
         self._pushes: collections.Counter[str] = collections.Counter()
         self._platforms: dict[str, Sequence[str]] = {}
@@ -54,7 +56,7 @@ class Registry:
         required = self._logins.get(name.partition("/")[0])
         if self.is_down:
             raise ApiError(500, "connect: connection refused")
-        if required and credentials(login) != required:
+        if (required and credentials(login) != required) or credentials(login) in self.expired:
             raise ApiError(401, "unauthorized: authentication required")
         if name in self._absent:
             raise ApiError(404, "manifest unknown: manifest unknown")

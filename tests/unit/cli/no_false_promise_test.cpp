@@ -1,6 +1,7 @@
 // These tests check guarantees in the output by running the command that shows whether each one holds.
 #include <doctest/doctest.h>
 
+#include "tests/support/docker_client.hpp"
 #include "tests/support/given_stack.hpp"
 
 namespace cli::test {
@@ -46,11 +47,17 @@ TEST_CASE("a report does not deny the links of a spec with WireGuard") {
             "cuts of links, because with WireGuard only `simulate --cut` tries them"));
 }
 
-TEST_CASE("an imported spec that declares where the data is does not drift from its dump") {
+TEST_CASE("an imported spec has the nodes and the numbers of its dump, and drift proposes no deploy from it" *
+          doctest::skip(lacks_client())) {
   const std::string dump = repository("tests/data/fuzz/examples/live/shop.json"), spec = run({"import", dump}).out;
   REQUIRE(has(spec, "\"node\""));
-  const Outcome drift = run({"drift", "-", dump}, spec);
-  CHECK_MESSAGE(drift.code == 0, drift.out);
+  const auto drift = nlohmann::json::parse(run({"drift", "-", dump, "--format", "json"}, spec).out);
+  REQUIRE_FALSE(drift["differences"].empty());
+  for (const auto& each : drift["differences"]) {
+    CAPTURE(each.dump());
+    CHECK((each["kind"] == "service" && each["by_hand"] == true));
+    CHECK((each["what"] != "image" && each["what"] != "replicas" && each["what"] != "ports"));
+  }
 }
 
 TEST_CASE("advice puts no proxy that needs a manager on a worker, and no member away from its data") {

@@ -84,20 +84,6 @@ TEST_CASE("without place labels, a stack spreads over the zones only if the spec
   CHECK_FALSE(has(GivenStack::words({"report", "cluster.toml", "--details"}), "adds a placement preference"));
 }
 
-TEST_CASE("a running spread over the zones is drift only if a node has the label") {
-  const Shop shop;
-  shop.plan(kShop);
-  for (const char* label : {"disk", "zone"}) {
-    json dump = json::parse(planner::test::dump_of({{"m1", true, {{label, "a"}}}}));
-    dump.push_back(json::parse(R"({"ID": "s1", "Spec": {"Name": "shop_web", "Mode": {"Replicated": {"Replicas": 2}},
-        "Labels": {"com.docker.stack.namespace": "shop"}, "TaskTemplate": {"ContainerSpec": {"Image": "shop:1"},
-        "Placement": {"Preferences": [{"Spread": {"SpreadDescriptor": "node.labels.zone"}}]}}}})"));
-    shop.folder.write("swarm.json", dump.dump());
-    const std::string found = GivenStack::json_of({"drift", "cluster.toml", "swarm.json"})["differences"].dump();
-    CHECK_MESSAGE(has(found, "\"spread\"") == (label == std::string("zone")), found);
-  }
-}
-
 TEST_CASE("deploy.json belongs to the plan, however it is formatted") {
   const Shop shop;
   for (const int indent : {-1, 2, 4}) {

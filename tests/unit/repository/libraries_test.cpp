@@ -33,8 +33,8 @@ const std::vector<Library> kLibraries{
     {"archive", {"cli/rehearse/tar_contents.cpp"}},
     {"CLI/", {"cli/arguments/arguments.cpp"}},
     {"nettle/",
-     {"planner/base/text/base64.cpp", "planner/base/text/sha1.cpp", "planner/base/text/sha256.cpp", "planner/base/text/x509.cpp",
-      "planner/base/text/ssh_key.cpp"}},
+     {"planner/base/text/base64.cpp", "planner/base/text/sha1.cpp", "planner/base/text/sha256.cpp",
+      "planner/base/text/x509.cpp", "planner/base/text/ssh_key.cpp"}},
     {"nlohmann/",
      {"planner/output/languages/json_text.", "planner/output/report/", "planner/output/findings/",
       "planner/commands/comparison/", "planner/commands/replan/", "planner/output/page/", "planner/output/machines/",
@@ -43,9 +43,9 @@ const std::vector<Library> kLibraries{
       "planner/output/reference/schema_typos.", "planner/commands/drills/rehearsal_json.cpp", "planner/input/live/",
       "cli/rehearse/messages.cpp",
       // These read what Docker writes, or speak to its API.
-      "planner/operations/deploy/", "planner/commands/drills/balancer_rules.cpp", "planner/commands/drills/saved_images.cpp",
-      "planner/commands/drills/service_spec.cpp", "planner/commands/drills/task_census.cpp", "cli/docker/ask_swarm.cpp",
-      "cli/docker/", "cli/rehearse/application_deploy.cpp", "cli/rehearse/balancer.cpp",
+      "planner/operations/deploy/", "planner/commands/drills/balancer_rules.cpp",
+      "planner/commands/drills/saved_images.cpp", "planner/commands/drills/service_spec.cpp",
+      "cli/docker/ask_swarm.cpp", "cli/docker/", "cli/rehearse/application_deploy.cpp", "cli/rehearse/balancer.cpp",
       "cli/rehearse/forced_update.cpp", "planner/operations/apply/", "cli/applying/membership.cpp"}},
 };
 

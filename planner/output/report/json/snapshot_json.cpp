@@ -55,12 +55,8 @@ std::string only_the_place(const std::string& key, const std::string& value) {
 }
 
 struct Trimmer {
-  bool environment, options, masks;
+  bool environment, masks;
   LeftOut left_out = {};
-
-  void empty(Json* values) {
-    if (!options) left_out.options += empty_values(values);
-  }
 
   /// "PASSWORD=x" → "PASSWORD".
   void variables(Json* list) {
@@ -78,12 +74,12 @@ struct Trimmer {
     drop(service, {}, {"PreviousSpec"});
     if (masks) left_out.passwords += mask_passwords(service);
     variables(at_path(service, {"Spec", "TaskTemplate", "ContainerSpec", "Env"}));
-    empty(at_path(service, {"Spec", "TaskTemplate", "LogDriver", "Options"}));
+    left_out.options += empty_values(at_path(service, {"Spec", "TaskTemplate", "LogDriver", "Options"}));
     Json* mounts = at_path(service, {"Spec", "TaskTemplate", "ContainerSpec", "Mounts"});
     if (mounts == nullptr || !mounts->is_array()) return;
     for (Json& mount : *mounts) {
       Json* given = at_path(mount, {"VolumeOptions", "DriverConfig", "Options"});
-      if (options || given == nullptr || !given->is_object()) continue;
+      if (given == nullptr || !given->is_object()) continue;
       for (auto& [key, value] : given->items()) {
         const std::string kept = value.is_string() ? only_the_place(key, value.get<std::string>()) : "";
         left_out.options += value == kept ? 0 : 1;
@@ -143,8 +139,8 @@ std::vector<std::string> services_with_history(std::span<const std::string> answ
   return ids;
 }
 
-Snapshot make_snapshot(std::span<const std::string> answers, bool environment, bool options, bool in_memory) {
-  Trimmer trimmer{environment, options, !environment && !in_memory};
+Snapshot make_snapshot(std::span<const std::string> answers, bool environment, bool in_memory) {
+  Trimmer trimmer{environment, !environment && !in_memory};
   JsonText text;
   const auto add = [&](Json& value) {
     if (!value.is_object()) return;

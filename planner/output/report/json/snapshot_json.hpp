@@ -24,9 +24,8 @@ struct Snapshot {
 std::vector<std::string> services_with_history(std::span<const std::string> answers);
 
 /// `answers`: what `docker … inspect` printed, each an array, or one object. `environment`: keep the values of
-/// environment variables, and all passwords. `options`: keep the options of log and volume drivers too.
-/// `in_memory`: mask no password, because nobody saves the result, and `drift` must compare them.
-Snapshot make_snapshot(std::span<const std::string> answers, bool environment, bool options = false,
-                       bool in_memory = false);
+/// environment variables, and all passwords.
+/// `in_memory`: mask no password, because nobody saves the result.
+Snapshot make_snapshot(std::span<const std::string> answers, bool environment, bool in_memory = false);
 
 }  // namespace planner::report

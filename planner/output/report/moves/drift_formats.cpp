@@ -32,6 +32,11 @@ std::string difference_words(const drift::Difference& difference) {
     return fmt::format("{} ({}) is in the spec, but not in the Swarm", who, difference.planned.value_or(""));
   if (difference.what.empty() && !difference.planned)
     return fmt::format("{} ({}) is not in the spec", who, *difference.live);
+  if (!difference.shows_values)
+    return fmt::format("{}: {} {}", who, difference.what,
+                       !difference.live      ? "is in the spec, but not in the Swarm"
+                       : !difference.planned ? "is not in the spec"
+                                             : "differs from the spec");
   const std::string what = difference.kind == drift::Kind::label     ? "label " + difference.what
                            : difference.kind == drift::Kind::service ? difference.what
                            : difference.kind == drift::Kind::swarm   ? difference.what
@@ -81,6 +86,7 @@ Terminal emit_drift_text(const drift::Drift& drift, const Compared& compared, in
       drift.differences, drift::Mend::Act::by_hand, [](const drift::Difference& each) { return each.mend.act; }));
   std::vector<std::string> state;
   if (all > 0) state.push_back(text::counted(all, "difference"));
+  if (drift.lacks_services) state.emplace_back("services not compared");
   if (!drift.down_managers.empty()) state.push_back(down_words(drift.down_managers, "manager"));
   if (!drift.down_workers.empty()) state.push_back(down_words(drift.down_workers, "worker"));
   report::Story story{compared.cluster, state.empty() ? "no differences" : text::join(state, ", "), compared.swarm, {}};
@@ -93,7 +99,7 @@ Terminal emit_drift_text(const drift::Drift& drift, const Compared& compared, in
                                     "this Swarm says what it survives now.{}",
                                     text::enumerate(down), down.size() == 1 ? "is" : "are", compared.spec,
                                     all == 0 ? " All settings that were compared are as planned." : ""))}});
-  else if (all == 0)
+  else if (all == 0 && !drift.lacks_services)
     story.sections.push_back({"", {report::plain(fmt::format("The Swarm is set up as {} says.", compared.spec))}});
   if (all > by_hand) story.sections.push_back(difference_list("In this order", drift, false));
   if (by_hand > 0) story.sections.push_back(difference_list("By hand", drift, true));
@@ -113,6 +119,7 @@ JsonText emit_drift_json(const drift::Drift& drift) {
     if (!difference.node.empty()) entry["node"] = difference.node;
     if (!difference.service.empty()) entry["service"] = difference.service;
     if (!difference.what.empty()) entry["what"] = difference.what;
+    if (!difference.setting.empty()) entry["setting"] = difference.setting;
     entry["planned"] = or_null(difference.planned);
     entry["live"] = or_null(difference.live);
     entry["mend"] = difference.mend.words;

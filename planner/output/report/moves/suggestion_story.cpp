@@ -167,7 +167,7 @@ Section machines_section(const Suggestion& suggestion) {
     if (topology.pools[topology.nodes[node].pool].down)
       section.blocks.emplace_back(plain(fmt::format(
           "{} is demoted because it is down. If it can return, start it and ask again.", topology.nodes[node].id)));
-  const std::optional<live::Dump>& dump = suggestion.facts.dump;
+  const std::optional<live::Swarm>& dump = suggestion.facts.dump;
   if (const auto hidden = dump ? outage::private_manager(*dump) : std::nullopt; hidden && !roles.promote.empty())
     section.blocks.emplace_back(plain(fmt::format("First {}. If a new manager cannot reach it, the quorum is lost.",
                                                   outage::reach_check_words(*hidden))));

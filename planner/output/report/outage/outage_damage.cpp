@@ -4,7 +4,7 @@
 #include "planner/base/docker/node_match.hpp"
 #include "planner/input/live/live_cluster.hpp"
 #include "planner/input/live/manager_trouble.hpp"
-#include "planner/input/live/node_attributes.hpp"
+#include "planner/input/live/node_room.hpp"
 #include "planner/output/report/outage/outage_parts.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/wording/return_words.hpp"
@@ -13,12 +13,12 @@ namespace planner::report {
 namespace {
 
 void add_down_nodes(Damage& damage) {
-  const live::Dump& dump = *damage.facts.dump;
+  const live::Swarm& dump = *damage.facts.dump;
   const std::vector<std::string> names = live::node_names(dump);
   const bool new_leader = live::leader_has_changed(dump);  // A change of the leader has a paragraph of its own.
   damage.nodes = damage.managers = rules::managers_to_start(damage.facts);
   for (std::size_t i = 0; i < names.size(); ++i) {
-    const live::DumpedNode& node = dump.nodes[i];
+    const live::Node& node = dump.nodes[i];
     if (live::is_replaced(node)) {
       damage.nodes.push_back("the stale node " + live::name_of(node));
     } else if (node.manager && node.state == "down" && !live::is_down(node)) {
@@ -33,16 +33,16 @@ void add_down_nodes(Damage& damage) {
   }
 }
 
-bool has_ready_namesake(const live::Dump& dump, const live::DumpedNode& node) {
-  return !node.hostname.empty() && std::ranges::any_of(dump.nodes, [&](const live::DumpedNode& other) {
+bool has_ready_namesake(const live::Swarm& dump, const live::Node& node) {
+  return !node.hostname.empty() && std::ranges::any_of(dump.nodes, [&](const live::Node& other) {
     return other.hostname == node.hostname && other.state == "ready";
   });
 }
 
 /// Nobody can start the entry that a machine has left behind when it joined again.
 void set_old_entries_apart(Damage& damage) {
-  const live::Dump& dump = *damage.facts.dump;
-  for (const live::DumpedNode& node : dump.nodes) {
+  const live::Swarm& dump = *damage.facts.dump;
+  for (const live::Node& node : dump.nodes) {
     if (node.state != "down" || !has_ready_namesake(dump, node)) continue;
     if (std::erase(damage.managers, node.id) + std::erase(damage.workers, node.id) == 0) continue;
     std::erase(damage.nodes, node.id);
@@ -65,10 +65,10 @@ void add_services_now(Damage& damage) {
   }
 }
 
-std::vector<const live::DumpedNode*> nodes_allowed(const rules::Facts& facts, const model::Service& service) {
+std::vector<const live::Node*> nodes_allowed(const rules::Facts& facts, const model::Service& service) {
   const docker::Placement placement = docker::read_placement(service.constraints);
-  std::vector<const live::DumpedNode*> nodes;
-  for (const live::DumpedNode& node : facts.dump->nodes)
+  std::vector<const live::Node*> nodes;
+  for (const live::Node& node : facts.dump->nodes)
     if (docker::may_run(live::attributes_of(node), placement.constraints)) nodes.push_back(&node);
   return nodes;
 }
@@ -77,7 +77,7 @@ std::vector<const live::DumpedNode*> nodes_allowed(const rules::Facts& facts, co
 bool is_pinned_to_down_node(const rules::Facts& facts, const std::string& name) {
   const auto service = std::ranges::find(facts.cluster.services, name, &model::Service::name);
   if (service == facts.cluster.services.end() || (!service->is_global() && service->count() == 0)) return false;
-  const std::vector<const live::DumpedNode*> nodes = nodes_allowed(facts, *service);
+  const std::vector<const live::Node*> nodes = nodes_allowed(facts, *service);
   return !nodes.empty() && std::ranges::all_of(nodes, [](const auto* node) { return live::is_down(*node); });
 }
 

@@ -77,7 +77,7 @@ void add_uncertain_nodes(const Damage& damage, Section& section) {
                   "", 0});
   if (damage.old_entries.empty()) return;
   std::vector<std::string> names;
-  for (const live::DumpedNode* node : damage.old_entries)
+  for (const live::Node* node : damage.old_entries)
     if (std::ranges::count(names, node->hostname) == 0) names.push_back(node->hostname);
   section.blocks.emplace_back(Paragraph{
       "the node that is Down is probably stale, from before the machine joined the Swarm again.",
@@ -168,7 +168,7 @@ void add_odd_managers(const Damage& damage, Section& section) {
     section.blocks.emplace_back(plain(words + "."));
   if (damage.voters.empty() || (damage.together && damage.together->with_managers)) return;
   std::vector<std::string> names;
-  for (const live::DumpedNode* node : damage.voters) names.push_back(live::name_of(*node));
+  for (const live::Node* node : damage.voters) names.push_back(live::name_of(*node));
   section.blocks.emplace_back(
       Paragraph{few_names(names) + ". Such a manager runs no tasks, and this report counts its vote.",
                 "DOWN BUT REACHABLE:", "", 0});

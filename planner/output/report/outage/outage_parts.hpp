@@ -2,7 +2,7 @@
 // Declares the types and helpers that the outage_*.cpp files share. Those files build the report on a running Swarm in
 // which nodes or services are down now. That report has a headline on what is down, and the steps "What to do now". A
 // Report holds the lint findings and the Facts: Docker's output about that Swarm (`dump`), the managers' current quorum
-// (`now`), and the rest of the analysis. A DumpedNode is a node as Docker lists it. A Section is a piece of the report:
+// (`now`), and the rest of the analysis. A Node is a node as Docker lists it. A Section is a piece of the report:
 // an optional title, and paragraphs, commands or tables.
 #include <optional>
 #include <string>
@@ -26,11 +26,11 @@ struct Damage {
   std::vector<std::string> managers = {}, workers = {};
   /// These managers are Down but Reachable, so they run no tasks but still vote. They are in `nodes`, but not in
   /// `managers`.
-  std::vector<const live::DumpedNode*> voters = {};
+  std::vector<const live::Node*> voters = {};
   /// These nodes have the status Unknown. They are not in `nodes`.
   std::vector<std::string> unknown = {};
   /// These entries are Down while a Ready node has the same host name, as after a rejoin. They are not in `nodes`.
-  std::vector<const live::DumpedNode*> old_entries = {};
+  std::vector<const live::Node*> old_entries = {};
   /// If all workers or all nodes are down at once, this value gives the likely common cause and its fix.
   std::optional<rules::DownTogether> together = {};
   /// The services in `down` run no task, and those in `short_of_replicas` run some, but too few. A service is in at

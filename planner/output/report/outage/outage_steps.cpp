@@ -116,8 +116,8 @@ void add_start_steps(const Damage& damage, const ServicesNow& waiting, OutageSte
 }
 
 /// Returns the host name of the node, or `name` if another node that is up has the same host name.
-std::string running_host_name(const live::Dump& dump, const std::string& name) {
-  const auto node = std::ranges::find(dump.nodes, name, &live::DumpedNode::id);
+std::string running_host_name(const live::Swarm& dump, const std::string& name) {
+  const auto node = std::ranges::find(dump.nodes, name, &live::Node::id);
   if (node == dump.nodes.end()) return name;
   const auto is_namesake = [&](const auto& other) { return other.hostname == node->hostname && !live::is_down(other); };
   return std::ranges::count_if(dump.nodes, is_namesake) == 1 ? live::name_of(*node) : name;
@@ -169,8 +169,8 @@ OutageStep unknown_step(const std::vector<std::string>& nodes) {
                       few_names_with_or(nodes))};
 }
 
-OutageStep old_entry_step(const std::vector<const live::DumpedNode*>& entries) {
-  const live::DumpedNode& node = *entries.front();
+OutageStep old_entry_step(const std::vector<const live::Node*>& entries) {
+  const live::Node& node = *entries.front();
   const std::string id = rules::id_word(node);
   return {fmt::format("If only one machine is called {}, remove its stale node:", node.hostname),
           (node.manager ? fmt::format("docker node demote {} && ", id) : "") + "docker node rm " + id,

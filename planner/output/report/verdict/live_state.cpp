@@ -45,12 +45,12 @@ std::string places_words(const model::Live& live) {
   return text::join(sources, ", ");
 }
 
-Section remarks_section(const live::Dump& dump) {
+Section remarks_section(const live::Swarm& dump) {
   if (dump.remarks.empty()) return {};
   return {"", {Paragraph{fmt::format("{}", fmt::join(dump.remarks, " ")), "About this input:", "", 0}}};
 }
 
-Section not_shown_section(const live::Dump& dump) {
+Section not_shown_section(const live::Swarm& dump) {
   if (dump.not_shown.empty()) return {};
   return {"", {Paragraph{fmt::format("{}", fmt::join(dump.not_shown, " ")), "Limits of this input:", "", 0}}};
 }

@@ -16,8 +16,8 @@ std::string places_words(const model::Live& live);
 Section places_section(const rules::Facts& facts);
 
 /// Of a running Swarm: what Docker's tables cannot show. Empty for a whole dump.
-Section not_shown_section(const live::Dump& dump);
+Section not_shown_section(const live::Swarm& dump);
 
-Section remarks_section(const live::Dump& dump);
+Section remarks_section(const live::Swarm& dump);
 
 }  // namespace planner::report

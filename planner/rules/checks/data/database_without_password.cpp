@@ -135,9 +135,9 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 }
 
 /// The stack that is made of a dump has neither its configs nor the difference between an empty and a hidden value.
-std::vector<text::Finding> check_dump(const live::Dump& dump) {
+std::vector<text::Finding> check_dump(const live::Swarm& dump) {
   std::vector<text::Finding> findings;
-  for (const live::DumpedService& service : dump.services) {
+  for (const live::RunningService& service : dump.services) {
     const Needed needed = service.listed ? Needed() : needed_by(service);
     if (!needed.empty() && !may_have_password(service.env, needed))
       findings.push_back(finding_for(service, service.name, service.env, needed));

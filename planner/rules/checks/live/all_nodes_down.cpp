@@ -5,7 +5,7 @@
 namespace planner::rules::all_nodes_down {
 namespace {
 
-std::vector<text::Finding> check(const live::Dump& dump) {
+std::vector<text::Finding> check(const live::Swarm& dump) {
   const std::optional<DownTogether> down = down_together(dump);
   if (!down) return {};
   return {{.severity = text::Severity::warning,

@@ -11,7 +11,7 @@ namespace {
 constexpr std::int64_t kDay = 86400;
 constexpr std::int64_t kNear = 180 * kDay;  // nodes renew their own certificates every three months
 
-std::vector<text::Finding> check(const live::Dump& dump) {
+std::vector<text::Finding> check(const live::Swarm& dump) {
   const std::int64_t left = dump.authority_until - dump.latest;
   if (dump.authority_until == 0 || dump.latest == 0 || left >= kNear) return {};
   const std::string date = live::date_of(dump.authority_until);

@@ -18,12 +18,12 @@ std::string_view line_of(std::string_view version) {
 }
 
 /// Managers pass every request on to the leader, so its release decides what works.
-void name_old_leader(const live::Dump& dump, text::Finding& finding) {
-  const auto leader = std::ranges::find_if(
-      dump.nodes, [](const live::DumpedNode& node) { return node.manager && node.manager->leader; });
+void name_old_leader(const live::Swarm& dump, text::Finding& finding) {
+  const auto leader =
+      std::ranges::find_if(dump.nodes, [](const live::Node& node) { return node.manager && node.manager->leader; });
   const auto leads = leader == dump.nodes.end() ? std::nullopt : docker::parse_releases(leader->engine);
   if (!leads) return;
-  const auto newer = std::ranges::find_if(dump.nodes, [&](const live::DumpedNode& node) {
+  const auto newer = std::ranges::find_if(dump.nodes, [&](const live::Node& node) {
     const auto runs = docker::parse_releases(node.engine);
     return node.manager && runs && runs->from > leads->from && line_of(node.engine) != line_of(leader->engine);
   });

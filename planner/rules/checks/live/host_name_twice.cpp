@@ -12,17 +12,15 @@ namespace planner::rules::host_name_twice {
 namespace {
 
 /// An engine that left and joined again is a new node; the old entry stays, down.
-std::string cure(const std::vector<const live::DumpedNode*>& nodes) {
-  std::vector<const live::DumpedNode*> dead;
+std::string cure(const std::vector<const live::Node*>& nodes) {
+  std::vector<const live::Node*> dead;
   std::vector<std::string> ids;
-  for (const live::DumpedNode* node : nodes)
+  for (const live::Node* node : nodes)
     if (live::is_down(*node)) {
       dead.push_back(node);
       ids.push_back(node->id);
     }
-  const auto without_address = [](const live::DumpedNode* node) {
-    return node->manager && node->manager->endpoint.empty();
-  };
+  const auto without_address = [](const live::Node* node) { return node->manager && node->manager->endpoint.empty(); };
   if (dead.empty() && std::ranges::count_if(nodes, without_address) > 1)
     return "restart neither yet: if they are one machine, the older entry has no vote. swarmplan tells that from the "
            "output of docker node inspect $(docker node ls -q)";
@@ -35,15 +33,15 @@ std::string cure(const std::vector<const live::DumpedNode*>& nodes) {
                      dead.front()->manager ? fmt::format("docker node demote {} && ", id) : "", id);
 }
 
-std::vector<text::Finding> check(const live::Dump& dump) {
-  std::map<std::string_view, std::vector<const live::DumpedNode*>> by_name;
-  for (const live::DumpedNode& node : dump.nodes)
+std::vector<text::Finding> check(const live::Swarm& dump) {
+  std::map<std::string_view, std::vector<const live::Node*>> by_name;
+  for (const live::Node& node : dump.nodes)
     if (!node.hostname.empty() && !live::is_replaced(node)) by_name[node.hostname].push_back(&node);
   std::vector<text::Finding> findings;
   for (const auto& [name, nodes] : by_name) {
     if (nodes.size() < 2) continue;
     std::vector<std::string> ids;
-    for (const live::DumpedNode* node : nodes) ids.push_back(node->id);
+    for (const live::Node* node : nodes) ids.push_back(node->id);
     findings.push_back(
         {.severity = text::Severity::warning,
          .message = {fmt::format("{} nodes have the host name {} ({})", nodes.size(), name, text::enumerate(ids)),

@@ -1,7 +1,6 @@
 // Services of a running Swarm whose nodes each looked up the image by themselves.
 #include <fmt/format.h>
 
-#include <map>
 #include <set>
 
 #include "planner/base/text/wording.hpp"
@@ -10,13 +9,13 @@
 namespace planner::rules::image_without_digest {
 namespace {
 
-std::vector<text::Finding> check(const live::Dump& dump) {
-  std::map<std::string_view, std::set<std::string_view>> nodes;  // by service
-  for (const live::DumpedTask& task : dump.tasks)
-    if (task.desired == "running" && !task.node.empty()) nodes[task.service].insert(task.node);
+std::vector<text::Finding> check(const live::Swarm& dump) {
   std::vector<text::Finding> findings;
-  for (const live::DumpedService& service : dump.services) {
-    const auto count = static_cast<int>(nodes[service.id].size());
+  for (const live::RunningService& service : dump.services) {
+    std::set<std::string_view> nodes;
+    for (const live::Task& task : service.tasks)
+      if (task.should_run() && !task.node.empty()) nodes.insert(task.node);
+    const auto count = static_cast<int>(nodes.size());
     if (service.listed) continue;  // a table leaves the digest out
     if (count < 2 || service.image->empty() || service.image->find('@') != std::string::npos) continue;
     findings.push_back(

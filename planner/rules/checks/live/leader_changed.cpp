@@ -9,11 +9,11 @@
 namespace planner::rules::leader_changed {
 namespace {
 
-std::vector<text::Finding> check(const live::Dump& dump) {
+std::vector<text::Finding> check(const live::Swarm& dump) {
   if (!live::leader_has_changed(dump)) return {};
   std::vector<std::string> unknown, signs;
   text::SourceRange where = dump.no_leader ? dump.no_leader->where : text::SourceRange();
-  for (const live::DumpedNode& node : dump.nodes) {
+  for (const live::Node& node : dump.nodes) {
     if (node.state != "unknown") continue;
     if (unknown.empty()) where = node.where;
     unknown.push_back(live::name_of(node));

@@ -7,7 +7,7 @@
 namespace planner::rules::manager_replaced {
 namespace {
 
-std::string evidence(const live::DumpedNode& old) {
+std::string evidence(const live::Node& old) {
   const std::string id = id_word(old) == "ID" ? "" : fmt::format(" ({})", old.id);
   if (old.manager->endpoint.empty())
     return fmt::format(
@@ -19,7 +19,7 @@ std::string evidence(const live::DumpedNode& old) {
                      old.manager->reachability == "reachable" ? ", though Docker calls it Reachable" : "");
 }
 
-text::Statement fix_of(const live::DumpedNode& old, const quorum::Quorum& now) {
+text::Statement fix_of(const live::Node& old, const quorum::Quorum& now) {
   if (now.up < now.majority)
     return "get the quorum back first (swarmplan explain quorum-lost); then demote and remove it";
   const std::string id = id_word(old);
@@ -39,7 +39,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   const std::string consequence = now.up < now.majority ? "the Swarm has no quorum"
                                   : now.tolerated == 0  ? "the Swarm loses its quorum if any one of them fails"
                                                         : fmt::format("{} more may fail", now.tolerated);
-  for (const live::DumpedNode& node : facts.dump->nodes)
+  for (const live::Node& node : facts.dump->nodes)
     if (live::is_replaced(node))
       findings.push_back({.severity = now.tolerated == 0 ? text::Severity::error : text::Severity::warning,
                           .message = fmt::format("{}. {} of {} managers vote and {} are needed, so {}", evidence(node),

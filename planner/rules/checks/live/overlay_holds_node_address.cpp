@@ -20,15 +20,14 @@ struct NodeAddress {
 };
 
 /// Returns the IPv4 addresses in ascending order. If the nodes show none, the networks may list those of their peers.
-std::vector<NodeAddress> addresses_of(const live::Dump& dump) {
+std::vector<NodeAddress> addresses_of(const live::Swarm& dump) {
   std::vector<NodeAddress> all;
-  for (const live::DumpedNode& node : dump.nodes)
+  for (const live::Node& node : dump.nodes)
     if (const std::optional<docker::Subnet> address = docker::parse_ipv4(node.address);
         address && !live::is_replaced(node))
       all.push_back({*address, live::name_of(node), node.where});
   std::set<std::string_view> seen;
-  for (const live::DumpedNetwork& network :
-       all.empty() ? std::span(dump.networks) : std::span<const live::DumpedNetwork>())
+  for (const live::Network& network : all.empty() ? std::span(dump.networks) : std::span<const live::Network>())
     for (const std::string& peer : network.peers)
       if (const std::optional<docker::Subnet> address = docker::parse_ipv4(peer); address && seen.insert(peer).second)
         all.push_back({*address, "the node at " + peer, network.where});
@@ -51,8 +50,7 @@ std::string address_words(std::span<const NodeAddress> held) {
   return fmt::format("the {} of {}", held.size() == 1 ? "address" : "addresses", text::enumerate(names));
 }
 
-text::Finding of_network(const live::DumpedNetwork& network, const std::string& subnet,
-                         std::span<const NodeAddress> held) {
+text::Finding of_network(const live::Network& network, const std::string& subnet, std::span<const NodeAddress> held) {
   const std::string name = text::shell_word(network.name);
   const char* harm = network.ingress ? "clients in that subnet get no answer from a published port"
                                      : "its tasks cannot reach the hosts in that subnet";
@@ -72,7 +70,7 @@ text::Finding of_network(const live::DumpedNetwork& network, const std::string& 
 }
 
 /// Swarm cuts each new overlay network from its pool, and does not look at the addresses of the nodes.
-std::vector<text::Finding> of_pools(const live::Dump& dump, const std::vector<NodeAddress>& addresses) {
+std::vector<text::Finding> of_pools(const live::Swarm& dump, const std::vector<NodeAddress>& addresses) {
   for (const std::string& pool : dump.address_pools)
     if (const std::span<const NodeAddress> held = inside(addresses, docker::parse_cidr(pool)); !held.empty())
       return {
@@ -100,10 +98,10 @@ std::vector<text::Finding> of_usual_ingress(const std::vector<NodeAddress>& addr
 
 std::vector<text::Finding> check(const Facts& facts) {
   if (!facts.dump) return {};
-  const live::Dump& dump = *facts.dump;
+  const live::Swarm& dump = *facts.dump;
   const std::vector<NodeAddress> addresses = addresses_of(dump);
   std::vector<text::Finding> findings;
-  for (const live::DumpedNetwork& network : dump.networks)
+  for (const live::Network& network : dump.networks)
     for (const std::string& subnet : network.subnets)
       if (const auto held = inside(addresses, docker::parse_cidr(subnet)); network.overlay && !held.empty())
         findings.push_back(of_network(network, subnet, held));

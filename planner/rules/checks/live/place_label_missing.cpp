@@ -12,20 +12,20 @@
 namespace planner::rules::place_label_missing {
 namespace {
 
-const live::DumpedLabel* near_label(const live::DumpedNode& node, std::string_view key) {
+const live::Label* near_label(const live::Node& node, std::string_view key) {
   const std::string wanted = text::lower_case(key);
-  for (const live::DumpedLabel& label : node.labels)
+  for (const live::Label& label : node.labels)
     if (label.key != key && text::lower_case(label.key) == wanted) return &label;
   return nullptr;
 }
 
-void check_key(const live::Dump& dump, const std::string& key, std::vector<text::Finding>& findings) {
+void check_key(const live::Swarm& dump, const std::string& key, std::vector<text::Finding>& findings) {
   std::vector<std::string> lacking;
   text::SourceRange where;
-  for (const live::DumpedNode& node : dump.nodes) {
+  for (const live::Node& node : dump.nodes) {
     if (!live::label_of(node, key).empty() || node.source != live::NodeSource::inspect) continue;
     const std::string& name = live::name_of(node);
-    if (const live::DumpedLabel* near = near_label(node, key)) {
+    if (const live::Label* near = near_label(node, key)) {
       findings.push_back(
           {.severity = text::Severity::warning,
            .message = {fmt::format("{} has the label {}, and other nodes have {}", name, near->key, key),
@@ -53,10 +53,10 @@ void check_key(const live::Dump& dump, const std::string& key, std::vector<text:
 }
 
 /// A spread counts "A" and "a" as two values; constraints do not.
-void check_values(const live::Dump& dump, const std::string& key, std::vector<text::Finding>& findings) {
+void check_values(const live::Swarm& dump, const std::string& key, std::vector<text::Finding>& findings) {
   std::map<std::string, std::string_view> first;
-  for (const live::DumpedNode& node : dump.nodes)
-    for (const live::DumpedLabel& label : node.labels) {
+  for (const live::Node& node : dump.nodes)
+    for (const live::Label& label : node.labels) {
       if (label.key != key || label.value.empty()) continue;
       const std::string_view known = first.emplace(live::place_key(label.value), label.value).first->second;
       if (known == label.value) continue;

@@ -7,11 +7,11 @@
 namespace planner::rules::promotion_stuck {
 namespace {
 
-std::vector<text::Finding> check(const live::Dump& dump) {
+std::vector<text::Finding> check(const live::Swarm& dump) {
   std::vector<std::string> names;
-  const live::DumpedNode* first = nullptr;
+  const live::Node* first = nullptr;
   bool down = false;
-  for (const live::DumpedNode& node : dump.nodes) {
+  for (const live::Node& node : dump.nodes) {
     if (!live::awaits_promotion(node)) continue;
     if (first == nullptr) first = &node;
     names.push_back(live::name_of(node));

@@ -17,7 +17,7 @@ std::string managers_words(const live::NoLeader& lost) {
                      lost.seen_on.empty() ? "last listed" : lost.seen_on + " remembers them");
 }
 
-std::vector<text::Finding> check(const live::Dump& dump) {
+std::vector<text::Finding> check(const live::Swarm& dump) {
   if (!live::lacks_leader(dump)) return {};
   const live::NoLeader& lost = *dump.no_leader;
   return {{.message = {fmt::format("{}, so nothing is restarted, moved, scaled or deployed",

@@ -6,9 +6,8 @@
 #include <set>
 
 #include "planner/analysis/failure/rebalance.hpp"
-#include "planner/analysis/outage/may_run.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/input/live/node_attributes.hpp"
+#include "planner/input/live/node_room.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::replicas_bunched {
@@ -17,16 +16,16 @@ namespace {
 constexpr std::string_view kNodeLabels = "node.labels.";
 
 /// The label that the service spreads over first; empty: Swarm spreads it over nodes.
-std::string_view spread_label(const live::DumpedService& service) {
+std::string_view spread_label(const live::RunningService& service) {
   if (service.preferences.empty() || !service.preferences.front()->starts_with(kNodeLabels)) return {};
   return std::string_view(*service.preferences.front()).substr(kNodeLabels.size());
 }
 
-std::string_view place_of(const live::DumpedNode& node, std::string_view label) {
+std::string_view place_of(const live::Node& node, std::string_view label) {
   return label.empty() ? std::string_view(node.id) : live::label_of(node, label);
 }
 
-using Nodes = std::vector<const live::DumpedNode*>;
+using Nodes = std::vector<const live::Node*>;
 using NodesByPlace = std::map<std::string_view, Nodes>;
 
 /// What `rebalance` says of the service.
@@ -36,7 +35,7 @@ struct Way {
 };
 
 /// A forced update restarts every task, which some services do not get over.
-std::string update_words(const live::DumpedService& service, const failure::Rebalancing& rebalancing) {
+std::string update_words(const live::RunningService& service, const failure::Rebalancing& rebalancing) {
   const bool updates = !service.update_state.empty() && !service.update_state.ends_with("completed");
   if (updates) return "let its update end first; then swarmplan rebalance prints the command that spreads the tasks";
   const bool may_have_data = service.placement_unknown || !rebalancing.update.risk.empty();
@@ -48,7 +47,7 @@ std::string update_words(const live::DumpedService& service, const failure::Reba
                      failure::command_of(rebalancing.update));
 }
 
-Way way_of(const live::DumpedService& service, const failure::Rebalance& rebalance) {
+Way way_of(const live::RunningService& service, const failure::Rebalance& rebalance) {
   for (const failure::Rebalancing& each : rebalance.updates)
     if (each.update.service == service.name) return {update_words(service, each)};
   for (const failure::LeftUneven& each : rebalance.left_alone)
@@ -70,7 +69,7 @@ class Ways {
     for (std::size_t i = 0; i < facts.stack.services.size(); ++i) numbers_.emplace(facts.stack.services[i].name, i);
   }
 
-  Way of(const live::DumpedService& service) {
+  Way of(const live::RunningService& service) {
     if (const auto number = numbers_.find(service.name); number != numbers_.end())
       if (const auto plain = failure::rebalance_with_room(facts_.cluster, facts_.stack, number->second))
         return way_of(service, *plain);
@@ -86,17 +85,17 @@ class Ways {
 
 /// A finding if some place has two tasks fewer than the fullest, and a node that takes one. Without a spread the places
 /// are nodes, and only one with more than half of the tasks counts.
-std::optional<text::Finding> judge(const live::DumpedService& service, const Nodes& on, const NodesByPlace& places,
+std::optional<text::Finding> judge(const live::RunningService& service, const Nodes& on, const NodesByPlace& places,
                                    Ways& ways) {
   const std::string_view label = spread_label(service);
   std::map<std::string_view, std::size_t> tasks;
-  for (const live::DumpedNode* node : on) ++tasks[place_of(*node, label)];
+  for (const live::Node* node : on) ++tasks[place_of(*node, label)];
   const auto fullest = *std::ranges::max_element(tasks, {}, [](const auto& entry) { return entry.second; });
   const bool all = tasks.size() == 1;
   if (fullest.second < 2 || (label.empty() && 2 * fullest.second <= on.size())) return {};
-  const auto takes_one = [&](const live::DumpedNode* node) {
+  const auto takes_one = [&](const live::Node* node) {
     return (service.max_per_node == 0 || std::ranges::count(on, node) < *service.max_per_node) &&
-           outage::may_run(service, *node);
+           live::may_run(service, *node);
   };
   for (const auto& [place, nodes] : places) {
     if (tasks[place] + 2 > fullest.second) continue;
@@ -127,22 +126,20 @@ std::optional<text::Finding> judge(const live::DumpedService& service, const Nod
 
 std::vector<text::Finding> check(const Facts& facts) {
   if (!facts.dump) return {};
-  const live::Dump& dump = *facts.dump;
+  const live::Swarm& dump = *facts.dump;
   Ways ways(facts);
-  std::map<std::string_view, const live::DumpedNode*> nodes;
-  for (const live::DumpedNode& node : dump.nodes) nodes.emplace(node.id, &node);
-  std::map<std::string_view, std::vector<const live::DumpedNode*>> tasks;  // by service: the node of each
-  for (const live::DumpedTask& task : dump.tasks)
-    if (const auto node = nodes.find(task.node); task.desired == "running" && node != nodes.end())
-      tasks[task.service].push_back(node->second);
+  std::map<std::string_view, const live::Node*> nodes;
+  for (const live::Node& node : dump.nodes) nodes.emplace(node.id, &node);
   std::map<std::string_view, NodesByPlace> by_label;
   std::vector<text::Finding> findings;
-  for (const live::DumpedService& service : dump.services) {
-    const std::vector<const live::DumpedNode*>& on = tasks[service.id];
+  for (const live::RunningService& service : dump.services) {
+    Nodes on;
+    for (const live::Task& task : service.tasks)
+      if (const auto node = nodes.find(task.node); task.should_run() && node != nodes.end()) on.push_back(node->second);
     if (service.is_global() || model::is_run_once(service) || on.size() < 2) continue;
     NodesByPlace& places = by_label[spread_label(service)];
     if (places.empty())
-      for (const live::DumpedNode& node : dump.nodes) places[place_of(node, spread_label(service))].push_back(&node);
+      for (const live::Node& node : dump.nodes) places[place_of(node, spread_label(service))].push_back(&node);
     if (std::optional<text::Finding> finding = judge(service, on, places, ways))
       findings.push_back(std::move(*finding));
   }

@@ -7,8 +7,9 @@
 #include <set>
 
 #include "planner/analysis/outage/given_up.hpp"
-#include "planner/analysis/outage/may_run.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/live/node_room.hpp"
+#include "planner/input/live/task_slots.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/wording/down_together.hpp"
 #include "planner/rules/wording/start_fix.hpp"
@@ -21,22 +22,21 @@ struct Tasks {
   std::set<std::string_view> nodes;  // of those that run
 };
 
-std::map<std::string_view, Tasks> tasks_by_service(const live::Dump& dump) {
-  std::map<std::string_view, Tasks> by_service;
-  for (const live::DumpedTask& task : dump.tasks) {
-    Tasks& tasks = by_service[task.service];
-    if (task.state == "complete") ++tasks.complete;
-    if (task.desired != "running") continue;
-    if (task.state == "running") ++tasks.running;
-    if (task.state == "running") tasks.nodes.insert(task.node);
-    if (task.state == "new") ++tasks.unallocated;
-    if (task.state == "pending") ++tasks.waiting;
+Tasks tasks_of(const live::RunningService& service) {
+  Tasks tasks;
+  for (const live::Task& task : service.tasks) {
+    if (task.is_complete()) ++tasks.complete;
+    if (!task.should_run()) continue;
+    if (task.is_running()) ++tasks.running;
+    if (task.is_running()) tasks.nodes.insert(task.node);
+    if (task.phase() == live::TaskPhase::unallocated) ++tasks.unallocated;
+    if (task.is_pending()) ++tasks.waiting;
   }
-  return by_service;
+  return tasks;
 }
 
 /// The allocator moves a task from New to Pending; only then does the scheduler see it.
-text::Finding new_finding(const live::DumpedService& service, const Tasks& tasks) {
+text::Finding new_finding(const live::RunningService& service, const Tasks& tasks) {
   return {.severity = text::Severity::error,
           .message = {
               fmt::format("{}: {} {} no node and {} still New", service.name, text::counted(tasks.unallocated, "task"),
@@ -45,7 +45,7 @@ text::Finding new_finding(const live::DumpedService& service, const Tasks& tasks
                           tasks.unallocated == 1 ? "it" : "them")}};
 }
 
-text::Finding waiting_finding(const live::DumpedService& service, const Tasks& tasks, const outage::ServiceNow& now) {
+text::Finding waiting_finding(const live::RunningService& service, const Tasks& tasks, const outage::ServiceNow& now) {
   const char* silent = service.listed ? "the table shows no reason" : "the engine gives no reason";
   return {.severity = text::Severity::error,
           .message = {fmt::format("{}: {} {} no node", service.name, text::counted(tasks.waiting, "task"),
@@ -54,7 +54,7 @@ text::Finding waiting_finding(const live::DumpedService& service, const Tasks& t
 }
 
 /// Swarm does not start a task again that ended well.
-bool ends(const live::DumpedService& service) {
+bool ends(const live::RunningService& service) {
   return service.listed || service.restart_condition() == "none" || service.restart_condition() == "on-failure";
 }
 
@@ -74,23 +74,23 @@ std::string count_words(const std::string& service, int running, int wanted) {
                      running == 1 || wanted == 1 ? "runs" : "run");
 }
 
-std::optional<text::Finding> global_finding(const live::Dump& dump, const live::DumpedService& service,
+std::optional<text::Finding> global_finding(const live::Swarm& dump, const live::RunningService& service,
                                             const Tasks& tasks, const outage::ServiceNow& now) {
   if (service.placement_unknown) {  // only a task that has failed tells that it should run on some node
     if (now.error.empty()) return std::nullopt;
     return short_finding(now, count_words(service.name, now.running, now.wanted), "");
   }
   std::vector<std::string> names;
-  for (const live::DumpedNode& node : dump.nodes)
-    if (outage::may_run(service, node) && !tasks.nodes.contains(node.id)) names.push_back(live::name_of(node));
+  for (const live::Node& node : dump.nodes)
+    if (live::may_run(service, node) && !tasks.nodes.contains(node.id)) names.push_back(live::name_of(node));
   if (names.empty()) return std::nullopt;
   return short_finding(now, fmt::format("{} is global, but does not run on {}", service.name, text::enumerate(names)),
                        fmt::format(": there it {}is starting, or keeps failing", ends(service) ? "has ended, " : ""));
 }
 
 /// `given_up`: the slots that service-given-up reports. `counted`: its row of `docker service ls` has the finding.
-std::optional<text::Finding> finding_of(const live::Dump& dump, const live::DumpedService& service, const Tasks& tasks,
-                                        const outage::ServiceNow& now, int given_up, bool counted) {
+std::optional<text::Finding> finding_of(const live::Swarm& dump, const live::RunningService& service,
+                                        const Tasks& tasks, const outage::ServiceNow& now, int given_up, bool counted) {
   if (tasks.waiting > 0) return waiting_finding(service, tasks, now);
   if (tasks.unallocated > 0) return new_finding(service, tasks);
   if (counted || model::is_run_once(service) || (service.is_global() && given_up > 0)) return std::nullopt;
@@ -103,7 +103,7 @@ std::optional<text::Finding> finding_of(const live::Dump& dump, const live::Dump
 
 std::vector<text::Finding> check(const Facts& facts) {
   if (!facts.dump) return {};
-  const live::Dump& dump = *facts.dump;
+  const live::Swarm& dump = *facts.dump;
   std::map<std::string_view, int> given_up;  // slots, by name
   for (const outage::GivenUp& each : outage::given_up_in(dump)) given_up[each.service->name] = each.empty;
   std::map<std::string_view, outage::ServiceNow> services;
@@ -129,12 +129,12 @@ std::vector<text::Finding> check(const Facts& facts) {
                       "; the others have no node, have ended, are starting, or keep failing"),
         now, count.where);
   }
-  if (dump.tasks.empty()) return findings;  // a dump of services alone
-  std::map<std::string_view, Tasks> by_service = tasks_by_service(dump);
-  for (const live::DumpedService& service : dump.services) {
+  if (!live::has_tasks(dump)) return findings;  // a dump of services alone
+
+  for (const live::RunningService& service : dump.services) {
     const outage::ServiceNow& now = now_of(service.name);
-    if (std::optional<text::Finding> finding = finding_of(dump, service, by_service[service.id], now,
-                                                          given_up[service.name], counted.contains(service.name)))
+    if (std::optional<text::Finding> finding =
+            finding_of(dump, service, tasks_of(service), now, given_up[service.name], counted.contains(service.name)))
       add(std::move(*finding), now, service.where);
   }
   return findings;

@@ -7,10 +7,10 @@
 namespace planner::rules::several_swarms {
 namespace {
 
-std::vector<text::Finding> check(const live::Dump& dump) {
+std::vector<text::Finding> check(const live::Swarm& dump) {
   std::vector<std::string> leaders;
   text::SourceRange where;
-  for (const live::DumpedNode& node : dump.nodes) {
+  for (const live::Node& node : dump.nodes) {
     if (!node.manager || !node.manager->leader) continue;
     leaders.push_back(live::name_of(node));
     where = node.where;

@@ -8,10 +8,10 @@
 namespace planner::rules::swarm_autolocked {
 namespace {
 
-std::vector<text::Finding> check(const live::Dump& dump) {
+std::vector<text::Finding> check(const live::Swarm& dump) {
   if (!dump.autolock) return {};
   const auto managers =
-      std::ranges::count_if(dump.nodes, [](const live::DumpedNode& node) { return node.manager.has_value(); });
+      std::ranges::count_if(dump.nodes, [](const live::Node& node) { return node.manager.has_value(); });
   return {{.severity = text::Severity::info,
            .message = {"this Swarm is autolocked",
                        fmt::format(

@@ -5,14 +5,14 @@
 #include <set>
 
 #include "planner/base/text/wording.hpp"
-#include "planner/input/live/node_attributes.hpp"
+#include "planner/input/live/node_room.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::task_not_allowed {
 namespace {
 
 /// The first constraint that excludes the node; empty if none does.
-std::string excluded_by(const live::DumpedNode& node, const live::DumpedService& service) {
+std::string excluded_by(const live::Node& node, const live::RunningService& service) {
   if (service.constraints.empty()) return {};
   const docker::NodeAttributes attributes = live::attributes_of(node);
   for (const std::string& text : model::values_of(service.constraints))
@@ -21,29 +21,25 @@ std::string excluded_by(const live::DumpedNode& node, const live::DumpedService&
   return {};
 }
 
-std::vector<text::Finding> check(const live::Dump& dump) {
-  std::map<std::string_view, const live::DumpedNode*> nodes;
-  std::map<std::string_view, const live::DumpedService*> services;
-  for (const live::DumpedNode& node : dump.nodes) nodes.emplace(node.id, &node);
-  for (const live::DumpedService& service : dump.services) services.emplace(service.id, &service);
+std::vector<text::Finding> check(const live::Swarm& dump) {
+  std::map<std::string_view, const live::Node*> nodes;
+  for (const live::Node& node : dump.nodes) nodes.emplace(node.id, &node);
   std::vector<text::Finding> findings;
-  std::set<std::string_view> reported;  // services
-  for (const live::DumpedTask& task : dump.tasks) {
-    const auto node = nodes.find(task.node);
-    const auto service = services.find(task.service);
-    if (task.desired != "running" || node == nodes.end() || service == services.end() || live::is_down(*node->second))
-      continue;
-    const std::string constraint = excluded_by(*node->second, *service->second);
-    if (constraint.empty() || !reported.insert(task.service).second) continue;
-    const std::string& name = live::name_of(*node->second);
-    findings.push_back(
-        {.severity = text::Severity::warning,
-         .message = {service->second->name, fmt::format("a task runs on {}, which its constraint {} excludes", name,
-                                                        text::shortened(constraint))},
-         .where = service->second->where,
-         .place = service->second->name,
-         .help = "docker service update --force SERVICE places its tasks again"});
-  }
+  for (const live::RunningService& service : dump.services)
+    for (const live::Task& task : service.tasks) {
+      const auto node = nodes.find(task.node);
+      if (!task.should_run() || node == nodes.end() || live::is_down(*node->second)) continue;
+      const std::string constraint = excluded_by(*node->second, service);
+      if (constraint.empty()) continue;
+      findings.push_back(
+          {.severity = text::Severity::warning,
+           .message = {service.name, fmt::format("a task runs on {}, which its constraint {} excludes",
+                                                 live::name_of(*node->second), text::shortened(constraint))},
+           .where = service.where,
+           .place = service.name,
+           .help = "docker service update --force SERVICE places its tasks again"});
+      break;
+    }
   return findings;
 }
 

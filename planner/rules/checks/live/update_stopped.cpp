@@ -14,9 +14,9 @@ std::string_view words_of(std::string_view state) {
   return {};
 }
 
-std::vector<text::Finding> check(const live::Dump& dump) {
+std::vector<text::Finding> check(const live::Swarm& dump) {
   std::vector<text::Finding> findings;
-  for (const live::DumpedService& service : dump.services) {
+  for (const live::RunningService& service : dump.services) {
     const std::string_view words = words_of(service.update_state);
     if (words.empty()) continue;
     findings.push_back(

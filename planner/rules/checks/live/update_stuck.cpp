@@ -20,17 +20,18 @@ struct Progress {
   std::int64_t youngest = -1;                 // The youngest task in a table is this many seconds old.
   int wanted = 0, old = 0;                    // `wanted` tasks should run, and `old` of them run another image.
   std::set<std::string_view> images;          // The tasks that should run have these images, without digests.
-  const live::DumpedTask* waiting = nullptr;  // This task has the new image and no node.
+  const live::Task* waiting = nullptr;        // This task has the new image and no node.
 };
 
 std::string_view without_digest(std::string_view image) { return image.substr(0, image.find('@')); }
 
-std::map<std::string_view, Progress> progress_by_service(const live::Dump& dump) {
+std::map<std::string_view, Progress> progress_by_service(const live::Swarm& dump) {
   std::map<std::string_view, std::string_view> images;
-  for (const live::DumpedService& service : dump.services) images.emplace(service.id, *service.image);
+  for (const live::RunningService& service : dump.services) images.emplace(service.id, *service.image);
   std::map<std::string_view, Progress> by_service;
-  for (const live::DumpedTask& task : dump.tasks) {
-    if (task.desired != "running" && task.desired != "ready") continue;
+  for (const live::Task* each : live::all_tasks(dump)) {
+    const live::Task& task = *each;
+    if (!task.should_run() && !task.is_held_back()) continue;
     Progress& progress = by_service[task.service];
     const std::string_view planned = images[task.service];
     const bool is_old = !task.image.empty() && task.image != (task.age < 0 ? planned : without_digest(planned)) &&
@@ -38,9 +39,9 @@ std::map<std::string_view, Progress> progress_by_service(const live::Dump& dump)
     progress.newest = std::max(progress.newest, task.created);
     if (progress.youngest < 0 || task.age < progress.youngest) progress.youngest = task.age;
     ++progress.wanted;
-    progress.old += is_old && task.state == "running" ? 1 : 0;
+    progress.old += is_old && task.is_running() ? 1 : 0;
     progress.images.insert(without_digest(task.image));
-    if (!is_old && (task.state == "new" || task.state == "pending")) progress.waiting = &task;
+    if (!is_old && task.phase() <= live::TaskPhase::pending) progress.waiting = &task;
   }
   return by_service;
 }
@@ -49,7 +50,7 @@ double seconds_of(const model::Text& duration) { return docker::parse_docker_dur
 
 /// Returns true if no task was replaced for longer than one step may take. If the dump has no tasks, returns true if
 /// the time for all steps has passed.
-bool is_overdue(const live::Dump& dump, const live::DumpedService& service, const Progress& progress) {
+bool is_overdue(const live::Swarm& dump, const live::RunningService& service, const Progress& progress) {
   const model::UpdatePolicy& policy = service.update_state == "updating" ? *service.update : *service.rollback;
   const double step =
       kLongestStep + seconds_of(policy.delay) + seconds_of(policy.monitor) + seconds_of(service.stop_grace_period);
@@ -59,7 +60,7 @@ bool is_overdue(const live::Dump& dump, const live::DumpedService& service, cons
   return since > 0 && static_cast<double>(dump.latest - since) > step * (progress.newest > 0 ? 1 : tasks);
 }
 
-text::Finding finding_of(const live::Dump& dump, const live::DumpedService& service, const Progress& progress) {
+text::Finding finding_of(const live::Swarm& dump, const live::RunningService& service, const Progress& progress) {
   const std::int64_t seconds = service.update_started > 0 ? dump.latest - service.update_started : 0;
   std::string message =
       fmt::format("{}: its {} has not ended", service.name, service.update_state == "updating" ? "update" : "rollback");
@@ -86,7 +87,7 @@ text::Finding finding_of(const live::Dump& dump, const live::DumpedService& serv
 }
 
 /// A table does not show the state of an update, only its result.
-text::Finding mixed_finding(const live::DumpedService& service, const Progress& progress) {
+text::Finding mixed_finding(const live::RunningService& service, const Progress& progress) {
   const std::vector<std::string> images(progress.images.begin(), progress.images.end());
   return {
       .severity = text::Severity::warning,
@@ -98,12 +99,12 @@ text::Finding mixed_finding(const live::DumpedService& service, const Progress& 
       .help = "docker service inspect --pretty SERVICE shows the state of the update"};
 }
 
-std::vector<text::Finding> check(const live::Dump& dump) {
+std::vector<text::Finding> check(const live::Swarm& dump) {
   std::map<std::string_view, Progress> by_service = progress_by_service(dump);
   std::vector<text::Finding> findings;
-  for (const live::DumpedService& service : dump.services) {
+  for (const live::RunningService& service : dump.services) {
     const Progress& progress = by_service[service.id];
-    const bool has_no_node = progress.waiting != nullptr && progress.waiting->why.starts_with("no suitable node");
+    const bool has_no_node = progress.waiting != nullptr && progress.waiting->has_no_suitable_node();
     if (service.listed && progress.images.size() > 1 && static_cast<double>(progress.youngest) > kLongestStep)
       findings.push_back(mixed_finding(service, progress));
     if ((service.update_state == "updating" || service.update_state == "rollback_started") &&

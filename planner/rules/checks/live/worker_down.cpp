@@ -12,9 +12,9 @@ namespace planner::rules::worker_down {
 namespace {
 
 /// Their managers vote, but Swarm does not hear from the part of the engine that runs tasks.
-std::vector<text::Finding> managers_without_tasks(const live::Dump& dump) {
+std::vector<text::Finding> managers_without_tasks(const live::Swarm& dump) {
   std::vector<text::Finding> findings;
-  for (const live::DumpedNode& node : dump.nodes)
+  for (const live::Node& node : dump.nodes)
     if (node.manager && !live::is_down(node) && node.state == "down")
       findings.push_back({.severity = text::Severity::warning,
                           .message = {fmt::format("{} is down, but reachable as manager", live::name_of(node)),
@@ -25,11 +25,11 @@ std::vector<text::Finding> managers_without_tasks(const live::Dump& dump) {
   return findings;
 }
 
-std::vector<text::Finding> single_nodes(const live::Dump& dump) {
+std::vector<text::Finding> single_nodes(const live::Swarm& dump) {
   std::vector<std::string> names;
   text::SourceRange where;
   int workers = 0, running = 0;
-  for (const live::DumpedNode& node : dump.nodes) {
+  for (const live::Node& node : dump.nodes) {
     if (node.manager || live::awaits_promotion(node)) continue;
     ++workers;
     running += !live::is_down(node) && node.availability != "drain" ? 1 : 0;
@@ -55,7 +55,7 @@ std::vector<text::Finding> single_nodes(const live::Dump& dump) {
   return findings;
 }
 
-std::vector<text::Finding> check(const live::Dump& dump) {
+std::vector<text::Finding> check(const live::Swarm& dump) {
   std::vector<text::Finding> findings = single_nodes(dump);
   const std::optional<DownTogether> together = down_together(dump);
   if (!together) return findings;

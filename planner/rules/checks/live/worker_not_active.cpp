@@ -7,9 +7,9 @@
 namespace planner::rules::worker_not_active {
 namespace {
 
-std::vector<text::Finding> check(const live::Dump& dump) {
+std::vector<text::Finding> check(const live::Swarm& dump) {
   std::vector<text::Finding> findings;
-  for (const live::DumpedNode& node : dump.nodes) {
+  for (const live::Node& node : dump.nodes) {
     const bool active = node.availability.empty() || node.availability == "active";
     if (node.manager || active || live::is_down(node)) continue;
     const std::string& name = live::name_of(node);

@@ -51,7 +51,7 @@ void check_preference(const model::Service& service, const model::Text& entry, s
                                  .help = std::string(kKeyWords)}));
 }
 
-void check_label(const live::DumpedNode& node, const live::DumpedLabel& label, std::vector<text::Finding>& findings) {
+void check_label(const live::Node& node, const live::Label& label, std::vector<text::Finding>& findings) {
   const bool key = usable_key(label.key);
   if (key && docker::is_label_value(label.value)) return;
   const std::string& name = live::name_of(node);
@@ -74,10 +74,10 @@ std::vector<text::Finding> check_service(const ServiceInFile& in) {
   return findings;
 }
 
-std::vector<text::Finding> check_dump(const live::Dump& dump) {
+std::vector<text::Finding> check_dump(const live::Swarm& dump) {
   std::vector<text::Finding> findings;
-  for (const live::DumpedNode& node : dump.nodes)
-    for (const live::DumpedLabel& label : node.labels) check_label(node, label, findings);
+  for (const live::Node& node : dump.nodes)
+    for (const live::Label& label : node.labels) check_label(node, label, findings);
   return findings;
 }
 

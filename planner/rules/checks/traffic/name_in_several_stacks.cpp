@@ -46,11 +46,11 @@ std::vector<text::Finding> findings_among(std::span<const model::Service> servic
 }
 
 /// Only the dump has the aliases of running services. It names their networks by ID.
-std::vector<model::Service> running_services(const live::Dump& dump) {
+std::vector<model::Service> running_services(const live::Swarm& dump) {
   std::vector<model::Service> services(dump.services.begin(), dump.services.end());
   for (model::Service& service : services)
     for (model::Attachment& network : service.networks)
-      if (const auto known = std::ranges::find(dump.networks, *network.name, &live::DumpedNetwork::id);
+      if (const auto known = std::ranges::find(dump.networks, *network.name, &live::Network::id);
           known != dump.networks.end())
         network.name = known->name;
   return services;

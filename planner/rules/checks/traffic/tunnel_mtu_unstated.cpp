@@ -26,9 +26,9 @@ bool all_in_shared_range(const model::Topology& topology) {
 
 bool states_mtu(const Facts& facts) {
   if (!facts.dump) return facts.stack.mtu.has_value() || facts.cluster.network.wireguard_port.has_value();
-  const std::vector<live::DumpedNetwork>& networks = facts.dump->networks;
+  const std::vector<live::Network>& networks = facts.dump->networks;
   return !networks.empty() &&
-         std::ranges::all_of(networks, [](const live::DumpedNetwork& each) { return each.has_mtu || !each.overlay; });
+         std::ranges::all_of(networks, [](const live::Network& each) { return each.has_mtu || !each.overlay; });
 }
 
 std::vector<text::Finding> check(const Facts& facts) {

@@ -10,7 +10,6 @@
 #include "planner/base/model/node_labels.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/commands/pipeline/compare_swarm.hpp"
-#include "planner/input/stackfile/stack.hpp"
 
 namespace planner::test::drift_test {
 namespace {
@@ -62,20 +61,6 @@ Json swarm_of(std::string_view text) {
     add(node.id, node.pool, node.address.empty() ? "10.2.0." + std::to_string(dump.size() + 1) : node.address);
   for (const model::PoolIndex pool : topology.pools.indices())
     if (topology.pools[pool].scaling) add("scaled-1", pool, "10.9.0.7");
-  for (const model::Service& service : stackfile::make_stack(*opened.cluster).services) {
-    Json preferences = Json::array();
-    for (const std::string& each : values_of(service.preferences))
-      preferences.push_back({{"Spread", {{"SpreadDescriptor", each}}}});
-    dump.push_back(
-        {{"ID", "s-" + service.name},
-         {"Spec",
-          {{"Name", "shop_" + service.name},
-           {"Labels", {{"com.docker.stack.namespace", "shop"}}},
-           {"TaskTemplate",
-            {{"ContainerSpec", {{"Image", *service.image + "@sha256:" + std::string(64, 'b')}}},
-             {"Placement", {{"Constraints", values_of(service.constraints)}, {"Preferences", preferences}}}}},
-           {"Mode", {{"Replicated", {{"Replicas", service.count()}}}}}}}});
-  }
   return dump;
 }
 
@@ -88,15 +73,14 @@ Json& named(Json& dump, const std::string& id) {
 
 Json differences(const Json& dump) {
   const pipeline::DriftAnswer answer =
-      pipeline::find_drift({"cluster.toml", spec}, {"swarm.json", dump.dump()}, "json");
+      pipeline::find_drift({.spec = {"cluster.toml", spec}, .snapshot = {"swarm.json", dump.dump()}, .format = "json"});
   for (const text::Finding& finding : answer.findings) FAIL_CHECK(finding.message);
   const Json found = Json::parse(answer.content)["differences"];
   CHECK(answer.differs == !found.empty());
   return found;
 }
 
-constexpr const char *kMigrate = "swarmplan migrate --apply", *kLabels = "swarmplan labels --apply",
-                     *kDeployWeb = "swarmplan deploy shop_web";
+constexpr const char *kMigrate = "swarmplan migrate --apply", *kLabels = "swarmplan labels --apply";
 
 struct Change {
   std::string what;
@@ -116,14 +100,6 @@ TEST_CASE("each difference is found alone, with the command that mends it") {
   const auto label = [](const char* name, const char* key, Json planned, Json live, const char* mend) {
     return Json{{"kind", "label"},         {"node", name}, {"what", key}, {"planned", std::move(planned)},
                 {"live", std::move(live)}, {"mend", mend}};
-  };
-  const auto service = [](const char* name, const char* what, Json planned, Json live, const char* mend) {
-    Json json{{"kind", "service"}, {"service", name}};
-    if (*what != '\0') json["what"] = what;
-    json["planned"] = std::move(planned);
-    json["live"] = std::move(live);
-    json["mend"] = mend;
-    return json;
   };
   const Change changes[] = {
       {"label changed", [](Json& dump) { named(dump, "id-fra-a-worker-1")["Spec"]["Labels"]["disk"] = "hdd"; },
@@ -172,40 +148,7 @@ TEST_CASE("each difference is found alone, with the command that mends it") {
          std::erase_if(dump.get_ref<Json::array_t&>(), [](const Json& each) { return each["ID"] == "id-scaled-1"; });
        },
        node("absent", "fra.c:worker", "1 at least", "0", "see why the pool is not scaled up")},
-      {"scaled", [](Json& dump) { named(dump, "s-web")["Spec"]["Mode"]["Replicated"]["Replicas"] = 2; },
-       service("shop_web", "replicas", "4", "2", kDeployWeb)},
-      {"another image",
-       [](Json& dump) { named(dump, "s-web")["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"] = "nginx:1.26"; },
-       service("shop_web", "image", "nginx:1.27", "nginx:1.26", kDeployWeb)},
-      {"without its spread",
-       [](Json& dump) { named(dump, "s-web")["Spec"]["TaskTemplate"]["Placement"].erase("Preferences"); },
-       service("shop_web", "spread", "node.labels.zone", "none", kDeployWeb)},
-      {"a constraint more",
-       [](Json& dump) {
-         named(dump, "s-web")["Spec"]["TaskTemplate"]["Placement"]["Constraints"] = {"node.labels.role==worker",
-                                                                                     "node.labels.a'b==$(x)"};
-       },
-       service("shop_web", "constraints", "node.labels.role == worker",
-               "node.labels.role==worker, node.labels.a'b==$(x)", kDeployWeb)},
-      {"removed",
-       [](Json& dump) {
-         std::erase_if(dump.get_ref<Json::array_t&>(), [](const Json& each) { return each["ID"] == "s-web"; });
-       },
-       service("shop_web", "", "4 replicas", nullptr, kDeployWeb)},
-      {"a task where its service may not run",
-       [](Json& dump) {
-         dump.push_back({{"ID", "t"},
-                         {"ServiceID", "s-db"},
-                         {"NodeID", "id-fra-b-worker-1"},
-                         {"DesiredState", "running"},
-                         {"Status", {{"State", "running"}}}});
-       },
-       Json{{"kind", "task"},
-            {"node", "fra-b-worker-1"},
-            {"service", "shop_db"},
-            {"planned", nullptr},
-            {"live", "1 task"},
-            {"mend", "unless it has local data there, replace its tasks: docker service update --force shop_db"}}}};
+  };
   for (const Change& change : changes) {
     CAPTURE(change.what);
     Json dump = swarm_of(spec);
@@ -220,7 +163,7 @@ TEST_CASE("each difference is found alone, with the command that mends it") {
   }
 }
 
-TEST_CASE("the nodes come first, then their labels, then the services") {
+TEST_CASE("the nodes come first, and then their labels") {
   Json dump = swarm_of(spec);
   named(dump, "id-fra-a-manager-1")["Description"]["Hostname"] = "old";
   named(dump, "id-fra-a-manager-1")["ManagerStatus"]["Reachability"] = "unreachable";
@@ -229,11 +172,10 @@ TEST_CASE("the nodes come first, then their labels, then the services") {
   named(dump, "id-fra-b-manager-1").erase("ManagerStatus");
   named(dump, "id-fra-b-worker-1")["ManagerStatus"] = {{"Reachability", "reachable"}};
   named(dump, "id-fra-b-worker-2")["Spec"]["Labels"].erase("zone");
-  named(dump, "s-web")["Spec"]["Mode"]["Replicated"]["Replicas"] = 2;
   std::vector<std::string> mends;
   for (const Json& each : differences(dump)) mends.push_back(each["mend"]);
-  CHECK(mends == std::vector<std::string>{kMigrate, kMigrate, kMigrate, kMigrate, kMigrate, kLabels, kDeployWeb});
-  const std::string text = pipeline::find_drift({"cluster.toml", spec}, {"swarm.json", dump.dump()}, "text").content;
+  CHECK(mends == std::vector<std::string>{kMigrate, kMigrate, kMigrate, kMigrate, kMigrate, kLabels});
+  const std::string text = pipeline::find_drift({{"cluster.toml", spec}, {"swarm.json", dump.dump()}}).content;
   CHECK(text.find(kMigrate) != std::string::npos);
   CHECK(text.find(kMigrate) == text.rfind(kMigrate));
 }
@@ -244,37 +186,17 @@ std::vector<std::string> mends_of(const Json& dump) {
   return mends;
 }
 
-TEST_CASE("a constraint that a new label or role breaks is one difference, which comes after them") {
-  Json dump = swarm_of(spec);
-  for (const char* node : {"id-fra-a-worker-1", "id-fra-a-worker-2"})
-    named(dump, node)["Spec"]["Labels"]["disk"] = "flash";
-  named(dump, "id-fra-b-worker-1")["ManagerStatus"] = {{"Reachability", "reachable"}};
-  Json& constraints = named(dump, "s-db")["Spec"]["TaskTemplate"]["Placement"]["Constraints"];
-  constraints = {"node.labels.role == worker", "node.labels.disk == flash", "node.role != worker",
-                 "node.ip != 10.1.1.1"};
-  CHECK(mends_of(dump) == std::vector<std::string>{kMigrate, kLabels, kLabels, "swarmplan deploy shop_db"});
-}
-
 TEST_CASE("the commands name the spec and the context that were compared") {
   Json dump = swarm_of(spec);
   named(dump, "id-fra-b-worker-2")["Spec"]["Labels"].erase("zone");
-  named(dump, "s-web")["Spec"]["Mode"]["Replicated"]["Replicas"] = 2;
-  const Json found =
-      Json::parse(pipeline::find_drift({"my env.toml", spec}, {"swarm", dump.dump()}, "json", {}, 80, "prod")
-                      .content)["differences"];
-  REQUIRE(found.size() == 2);
+  const Json found = Json::parse(
+      pipeline::find_drift(
+          {.spec = {"my env.toml", spec}, .snapshot = {"swarm", dump.dump()}, .format = "json", .context = "prod"})
+          .content)["differences"];
+  REQUIRE(found.size() == 1);
   CHECK(found[0]["mend"] == "swarmplan labels 'my env.toml' --context prod --apply");
-  CHECK(found[1]["mend"] == "swarmplan deploy 'my env.toml' --context prod shop_web");
-}
-
-TEST_CASE("a service that no stack has deployed is not left to a deploy, which would create a second one") {
-  Json dump = swarm_of(spec);
-  Json& web = named(dump, "s-web")["Spec"];
-  web["Name"] = "web";
-  web.erase("Labels");
-  web["Mode"]["Replicated"]["Replicas"] = 2;
-  CHECK(mends_of(dump) == std::vector<std::string>{"no stack of cluster.toml has deployed it, so use docker service "
-                                                   "update, or correct the spec"});
+  CHECK(drift::Commands{"my env.toml", "prod"}.deploy("shop_web").words ==
+        "swarmplan deploy 'my env.toml' --context prod shop_web");
 }
 
 TEST_CASE("a worker that was promoted for a lost manager is demoted only when the planned manager votes") {
@@ -315,7 +237,8 @@ TEST_CASE("without a quorum the answer begins with that") {
   for (const char* node : {"id-fra-a-manager-1", "id-fra-b-manager-1"})
     named(dump, node)["ManagerStatus"]["Reachability"] = "unreachable";
   const std::string text =
-      pipeline::find_drift({"cluster.toml", spec}, {"swarm.json", dump.dump()}, "text", {}, 1000).content;
+      pipeline::find_drift({.spec = {"cluster.toml", spec}, .snapshot = {"swarm.json", dump.dump()}, .columns = 1000})
+          .content;
   CHECK(text.find("The Swarm has no quorum, so nothing can be changed: 1 of 3 managers is up and 2 are needed.") !=
         std::string::npos);
 }
@@ -334,9 +257,9 @@ TEST_CASE("of two nodes with one host name the one that is up is meant, and the 
 
 TEST_CASE("what is no spec, and what is no dump, is refused") {
   const std::string dump = swarm_of(spec).dump();
-  CHECK_FALSE(pipeline::find_drift({"a.json", dump}, {"b.json", dump}, "text").findings.empty());
-  CHECK_FALSE(pipeline::find_drift({"cluster.toml", spec}, {"cluster.toml", spec}, "text").findings.empty());
-  CHECK_FALSE(pipeline::find_drift({"a.toml", "[fra.a]\nservices = 2\n"}, {"b.json", dump}, "text").findings.empty());
+  CHECK_FALSE(pipeline::find_drift({{"a.json", dump}, {"b.json", dump}}).findings.empty());
+  CHECK_FALSE(pipeline::find_drift({{"cluster.toml", spec}, {"cluster.toml", spec}}).findings.empty());
+  CHECK_FALSE(pipeline::find_drift({{"a.toml", "[fra.a]\nservices = 2\n"}, {"b.json", dump}}).findings.empty());
 }
 
 }  // namespace

@@ -221,7 +221,7 @@ TEST_CASE("machines that get another size are named, with the steps to resize on
 
 TEST_CASE("drift leaves the roles and their order to migrate") {
   const auto drift = [](const std::string& planned, const std::string& running) {
-    return pipeline::find_drift({"new", planned}, {"old", running}, "json");
+    return pipeline::find_drift({.spec = {"new", planned}, .snapshot = {"old", running}, .format = "json"});
   };
   for (const char* planned : {"a1* a2* a3* b1* b2* c1* c2*", "a1 a2* a3* b1* b2* c1* c2"}) {
     const Json json = Json::parse(drift(spec(planned), dump("a1* a2* a3 b1* b2* c1* c2")).content);

@@ -12,13 +12,13 @@ namespace {
 
 struct Targets {
   model::Cluster cluster = layout({{"north.a", 1, 0, 2}, {"north.b", 0, 1, 1}});
-  live::Dump dump;
+  live::Swarm dump;
   apply::LabelTargets found;
   std::string problems, notes;
 
-  live::DumpedNode& add(const std::string& id, const std::string& name, const std::string& state = "ready",
-                        const std::string& address = "192.0.2.1") {
-    live::DumpedNode& node = dump.nodes.emplace_back();
+  live::Node& add(const std::string& id, const std::string& name, const std::string& state = "ready",
+                  const std::string& address = "192.0.2.1") {
+    live::Node& node = dump.nodes.emplace_back();
     node.id = id;
     node.hostname = name;
     node.state = state;
@@ -100,7 +100,7 @@ TEST_CASE_FIXTURE(Targets, "autoscaled nodes are found by address or engine labe
   for (const auto& [address, match] : expected) add("id" + address, "auto" + address, "ready", address);
   add("gpu", "gpu").engine_labels = {{"pool", "gpu $x"}};
   add("almost", "almost").engine_labels = {{"pool", "gpu $"}};
-  add("spare", "spare-manager", "ready", "10.1.16.9").manager = live::DumpedManager{false, "reachable"};
+  add("spare", "spare-manager", "ready", "10.1.16.9").manager = live::RaftMember{false, "reachable"};
   add("dead", "dead", "down", "10.9.9.9");
   find();
   CHECK(problems == "");
@@ -124,7 +124,7 @@ TEST_CASE_FIXTURE(Targets, "a node that matches two pools is refused") {
 TEST_CASE_FIXTURE(Targets, "a machine outside the Swarm needs no node") {
   add_members();
   for (model::Pool& pool : cluster.topology.pools) pool.in_swarm = pool.role != model::Role::loadbalancer;
-  std::erase_if(dump.nodes, [](const live::DumpedNode& node) { return node.hostname == "north-b-loadbalancer-1"; });
+  std::erase_if(dump.nodes, [](const live::Node& node) { return node.hostname == "north-b-loadbalancer-1"; });
   find();
   CHECK(problems == "");
   CHECK(found.count == 4);

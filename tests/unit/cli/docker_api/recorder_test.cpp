@@ -8,12 +8,11 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/console/error.hpp"
+#include "tests/support/docker_client.hpp"
 #include "tests/support/scripted_engine.hpp"
 
 namespace cli::test::recorder_test {
 namespace {
-
-bool lacks_client() { return find_program(own_variable("PATH"), "docker").empty(); }
 
 std::string version() { return "1.44"; }
 
@@ -89,7 +88,6 @@ TEST_CASE("each of many stacks gets its own recording or error" * doctest::skip(
   }
   CHECK(recordings.back().outcome.code == 1);
   CHECK(recordings.back().outcome.err.find("imag") != std::string::npos);
-  CHECK(recordings.back().login_failure == "");
 }
 
 TEST_CASE("no variable leads the client elsewhere, and stacks still see them" * doctest::skip(lacks_client())) {
@@ -113,21 +111,27 @@ TEST_CASE("the client uses the engine's version, however late it comes" * doctes
   CHECK(recording.api_version == "1.40");
 }
 
-TEST_CASE("a login is found although the stack gets no HOME" * doctest::skip(lacks_client())) {
+TEST_CASE("a login comes from a helper that has the operator's environment" * doctest::skip(lacks_client())) {
   const UserWithHelper user(R"([ -d "$HOME/.docker" ] && echo '{"Username": "user", "Secret": "pass"}')");
-  const Recording recording = recorded(run_of("services: {web: {image: registry.example/web, hostname: 'a${HOME}'}}"));
   // This is the start of {"username":"user","password":"pass" in Base64.
-  CHECK(created(recording, "service").login.starts_with("eyJ1c2VybmFtZSI6InVzZXIiLCJwYXNzd29yZCI6InBhc3Mi"));
-  CHECK(container_of(recording)["Hostname"] == "a");
-  const ClientRun with_home = run_of("services: {web: {image: registry.example/web}}", own_environment());
-  CHECK(created(recorded(with_home), "service").login == created(recording, "service").login);
+  CHECK(created(recorded(run_for_login("registry.example/web")), "service")
+            .login.starts_with("eyJ1c2VybmFtZSI6InVzZXIiLCJwYXNzd29yZCI6InBhc3Mi"));
 }
 
-TEST_CASE("a broken credential helper does not stop the conversion" * doctest::skip(lacks_client())) {
-  const UserWithHelper user("echo locked; exit 1");
-  for (const std::vector<std::string>& environment : {own_environment(), {}})
-    CHECK(container_of(recorded(run_of("services: {web: {image: registry.example/web}}", environment)))
-              .contains("Image"));
+TEST_CASE("the conversion of a stack asks no credential helper" * doctest::skip(lacks_client())) {
+  const UserWithHelper user(R"(touch "$HOME/asked"; exit 1)");
+  CHECK(container_of(recorded(run_of("services: {web: {image: registry.example/web}}", own_environment())))
+            .contains("Image"));
+  CHECK_FALSE(std::filesystem::exists(user.folder.path / "asked"));
+}
+
+TEST_CASE("a client that sees no socket is a fault of the machine, and not of the stack") {
+  const ScriptedEngine script("");
+  const TemporaryFolder home;
+  const SetVariable own_home("HOME", home.path.c_str());
+  script.add_program("docker", R"(echo "failed to connect to the docker API at $2" >&2; exit 1)");
+  CHECK_THROWS_WITH(recorded(run_of("")), doctest::Contains("TMPDIR"));
+  CHECK(std::filesystem::is_empty(home.path));
 }
 
 TEST_CASE("the folder is private, and is removed when the engine cannot be reached" * doctest::skip(lacks_client())) {

@@ -10,6 +10,7 @@
 #include "planner/commands/drills/service_spec.hpp"
 #include "planner/commands/drills/task_progress.hpp"
 #include "planner/commands/pipeline/rehearse.hpp"
+#include "planner/input/live/read_swarm.hpp"
 
 namespace planner::test::application_plan_test {
 namespace {
@@ -297,11 +298,12 @@ TEST_CASE("a job that waits for its next run is not missing, but a server that h
   const auto without_task = [](const std::string& image, const std::string& first_state) {
     const drills::RehearsalPlan plan = planned(kZones, "services:\n  db: {image: " + image + "}\n").plan;
     const std::string tasks = R"([
-        {"ID": "b", "CreatedAt": "2", "ServiceID": "s", "Slot": 1, "DesiredState": "ready", "Status": {"State": "ready"}},
-        {"ID": "a", "CreatedAt": "1", "ServiceID": "s", "Slot": 1, "DesiredState": "shutdown", "Status": {"State": ")" +
+        {"ID": "b", "CreatedAt": "2026-03-01T10:00:00.2Z", "ServiceID": "s", "Slot": 1, "DesiredState": "ready", "Status": {"State": "ready"}},
+        {"ID": "a", "CreatedAt": "2026-03-01T10:00:00.1Z", "ServiceID": "s", "Slot": 1, "DesiredState": "shutdown", "Status": {"State": ")" +
                               first_state + R"("}}])";
     drills::TaskProgress progress(*plan.application, {}, 0);
-    progress.look(*drills::read_census(plan, tasks, R"([{"ID": "s", "Spec": {"Name": "shop_db"}}])", "[]"), 50);
+    const auto swarm = live::read_swarm({.services = R"([{"ID": "s", "Spec": {"Name": "shop_db"}}])", .tasks = tasks});
+    progress.look(drills::census_of(plan, swarm.value()), 50);
     CHECK(progress.without_progress_for(50) == 50);
     return !progress.without_task().empty();
   };

@@ -9,9 +9,9 @@ TEST_CASE("a stack takes the name of a running one only if their images fit too"
     return model::FileReading{"services: {web: {image: 'acme/web:${TAG}'}, db: {image: 'mysql:8'}}", ""};
   };
   const auto name_beside = [&](const char* web) {
-    live::Dump dump;
+    live::Swarm dump;
     for (const auto& [name, image] : {std::pair("blog_web", web), {"blog_db", "mysql:8"}}) {
-      live::DumpedService& service = dump.services.emplace_back();
+      live::RunningService& service = dump.services.emplace_back();
       service.name = name;
       service.stack = "blog";
       service.image = model::Text(image);

@@ -31,7 +31,7 @@ TEST_CASE("a large dump keeps what is read of its tasks, and the positions of al
   std::erase(flat, '\n');
   for (const std::string& dump : {"me@m1:~$ dump {all}\n[\n  " + kTask + ",\n  " + kNode + "\n]\n",
                                   "[" + kTask + ", " + kNode + "]", "[" + flat + "," + flat + "," + kNode + "]"}) {
-    const live::Dump whole = *live::read_dump(intake::take_in(dump).text, "d.json").dump;
+    const live::Swarm whole = *live::read_dump(intake::take_in(dump).text, "d.json").dump;
     for (const std::string& bytes : {dump, cli::test::utf8_forms(dump)["BOM and CRLF"]})
       for (const std::size_t piece : {1U, 7U, 4096U}) {
         const std::string text = in_pieces(bytes, piece);
@@ -39,8 +39,8 @@ TEST_CASE("a large dump keeps what is read of its tasks, and the positions of al
         const live::DumpReading reading = live::read_dump(text, "d.json");
         REQUIRE_MESSAGE(reading.dump, text);
         CHECK(reading.dump->nodes.at(0).where == whole.nodes.at(0).where);
-        const live::DumpedTask& task = reading.dump->tasks.at(0);
-        CHECK((task.id == "t1" && task.slot == 2 && task.node == "n" && task.why == "no \"ü\" 🚢"));
+        const live::Task& task = *live::all_tasks(*reading.dump).at(0);
+        CHECK((task.id == "t1" && task.slot == 2 && task.node == "n" && task.error == "no \"ü\" 🚢"));
       }
   }
 }

@@ -29,7 +29,7 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-model::Cluster running(const live::Dump& dump) { return live::make_cluster(dump, live::find_places(dump, {})); }
+model::Cluster running(const live::Swarm& dump) { return live::make_cluster(dump, live::find_places(dump, {})); }
 
 std::string import(const std::string& json) {
   const live::DumpReading reading = live::read_dump(json, "swarm.json");
@@ -89,7 +89,7 @@ std::string described(const model::Service& service) {
 }
 
 void check_same(const std::string& json) {
-  const live::Dump dump = *live::read_dump(json, "swarm.json").dump;
+  const live::Swarm dump = *live::read_dump(json, "swarm.json").dump;
   const model::Cluster before = running(dump);
   const std::string spec = layout::format_spec(live::import_spec(dump, before));
   CAPTURE(json);
@@ -109,15 +109,15 @@ void check_same(const std::string& json) {
     const std::map<std::string, std::string> all = neighbours(after, level);
     for (const auto& [node, first] : neighbours(before, level)) CHECK(all.at(node) == first);
   }
-  const pipeline::DriftAnswer drift = pipeline::find_drift({"cluster.toml", spec}, {"swarm.json", json}, "text");
+  const pipeline::DriftAnswer drift = pipeline::find_drift({{"cluster.toml", spec}, {"swarm.json", json}});
   CAPTURE(drift.content);
   CHECK(drift.findings.empty());
   CHECK_FALSE(drift.differs);
   std::map<std::string, std::string> services;
   const stackfile::Stack stack = stackfile::make_stack(after);
   for (const model::Service& service : stack.services) services.emplace(service.name, described(service));
-  const bool has_zone_label = std::ranges::any_of(
-      dump.nodes, [](const live::DumpedNode& node) { return !live::label_of(node, "zone").empty(); });
+  const bool has_zone_label =
+      std::ranges::any_of(dump.nodes, [](const live::Node& node) { return !live::label_of(node, "zone").empty(); });
   for (model::Service service : stackfile::make_stack(before).services) {
     // The default spread is not carried over if no node has its label.
     if (!has_zone_label && service.spread() == std::vector<std::string>{"zone"}) service.preferences.clear();
@@ -200,8 +200,7 @@ TEST_CASE("a reservation that no Swarm has is none, in the spec and in what diff
          {"Mode", {{"Replicated", {{"Replicas", 1}}}}}}}});
   const std::string spec = import(dump.dump());
   CHECK(spec.find("reserve") == std::string::npos);
-  const pipeline::DriftAnswer answer =
-      pipeline::find_drift({"cluster.toml", spec}, {"swarm.json", dump.dump()}, "text");
+  const pipeline::DriftAnswer answer = pipeline::find_drift({{"cluster.toml", spec}, {"swarm.json", dump.dump()}});
   CHECK_MESSAGE(!answer.differs, answer.content);
 }
 

@@ -28,7 +28,7 @@ live::Places places_of(const std::vector<TestNode>& nodes, const model::PlaceLab
 }
 
 model::Cluster cluster_of(const std::vector<TestNode>& nodes, const model::PlaceLabels& request = {}) {
-  const live::Dump dump = *live::read_dump(dump_of(nodes), "nodes.json").dump;
+  const live::Swarm dump = *live::read_dump(dump_of(nodes), "nodes.json").dump;
   return live::make_cluster(dump, live::find_places(dump, request));
 }
 

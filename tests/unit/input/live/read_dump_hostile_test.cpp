@@ -30,7 +30,7 @@ constexpr std::string_view whole = R"([
 ]
 )";
 
-live::Dump read(std::string_view json) {
+live::Swarm read(std::string_view json) {
   live::DumpReading reading = live::read_dump(json, "nodes.json");
   REQUIRE_MESSAGE(reading.dump.has_value(), (reading.findings.empty() ? "" : reading.findings[0].message));
   return std::move(*reading.dump);
@@ -54,9 +54,9 @@ std::string repeated(std::string_view text, std::size_t times) {
 }  // namespace
 
 TEST_CASE("node dump: the fields of a node") {
-  const live::Dump dump = read(whole);
+  const live::Swarm dump = read(whole);
   REQUIRE(dump.nodes.size() == 2);
-  const live::DumpedNode& node = dump.nodes[0];
+  const live::Node& node = dump.nodes[0];
   CHECK(node.id == "n1");
   CHECK(node.hostname == "m-1");
   CHECK(node.role == "manager");
@@ -77,7 +77,7 @@ TEST_CASE("node dump: the fields of a node") {
 
 TEST_CASE("node dump: a single node, one on each line, several lists, a byte order mark") {
   CHECK(read(R"({"ID":"a"})").nodes.size() == 1);
-  const live::Dump lines = read(
+  const live::Swarm lines = read(
       "{\"ID\":\"a\",\"Spec\":{\"Labels\":{\"x\":\"1\"}}}\n{\"ID\":\"b\",\"Spec\":{\"Labels\":{\"y\":\"2\"}}}\n\n");
   REQUIRE(lines.nodes.size() == 2);
   CHECK(lines.nodes[1].id == "b");
@@ -88,7 +88,7 @@ TEST_CASE("node dump: a single node, one on each line, several lists, a byte ord
 }
 
 TEST_CASE("node dump: escapes in keys") {
-  const live::Dump dump = read(R"([{"ID":"a","Spec":{"Labels":{"a\"b\\":"1","\u00e9":"2","\\\"":"3"}}}])");
+  const live::Swarm dump = read(R"([{"ID":"a","Spec":{"Labels":{"a\"b\\":"1","\u00e9":"2","\\\"":"3"}}}])");
   REQUIRE(dump.nodes[0].labels.size() == 3);
   CHECK(dump.nodes[0].labels[0].key == "a\"b\\");
   CHECK(dump.nodes[0].labels[0].where == text::SourceRange{1, 30, 8});

@@ -27,7 +27,7 @@ TEST_CASE("ids, host names and node labels, each with its line and column") {
   const live::DumpReading reading = live::read_dump(two_nodes, "nodes.json");
   REQUIRE(reading.dump);
   REQUIRE(reading.dump->nodes.size() == 2);
-  const live::DumpedNode& first = reading.dump->nodes[0];
+  const live::Node& first = reading.dump->nodes[0];
   CHECK(first.id == "n1");
   CHECK(first.hostname == "mgr1");
   REQUIRE(first.labels.size() == 2);

@@ -37,7 +37,7 @@ std::string nodes_in(const std::string& text) {
   const live::DumpReading reading = live::read_dump(text, "paste");
   if (!reading.dump) return reading.findings.front().message;
   std::string words;
-  for (const live::DumpedNode& node : reading.dump->nodes) {
+  for (const live::Node& node : reading.dump->nodes) {
     const std::string vote = !node.manager ? "-" : node.manager->leader ? "leader" : node.manager->reachability;
     words += (words.empty() ? "" : ", ") + name_of(node) + " " + vote + " " + node.state + " " + node.availability;
   }
@@ -90,8 +90,8 @@ TEST_CASE("every form that three engines print gives the same Swarm, and no find
 
 TEST_CASE("--pretty has labels, addresses and sizes") {
   for (const char* engine : kEngines) {
-    const live::Dump dump = *live::read_dump(printed(engine, "pretty.txt"), "paste").dump;
-    const live::DumpedNode& node = dump.nodes.at(0);
+    const live::Swarm dump = *live::read_dump(printed(engine, "pretty.txt"), "paste").dump;
+    const live::Node& node = dump.nodes.at(0);
     CHECK(node.hostname == "m1");
     CHECK(label_of(node, "zone") == "a");
     CHECK(node.manager->endpoint == "192.0.2.11:2377");
@@ -105,11 +105,11 @@ TEST_CASE("--pretty has labels, addresses and sizes") {
 TEST_CASE("the tasks that three engines list belong to their services and nodes") {
   for (const char* engine : kEngines) {
     const std::string text = printed(engine, "services.txt") + printed(engine, "node-ls.txt");
-    const live::Dump dump = *live::read_dump(text, "paste").dump;
+    const live::Swarm dump = *live::read_dump(text, "paste").dump;
     REQUIRE(dump.services.size() == 3);
     CHECK(dump.services[0].is_global());
     CHECK(dump.services[2].count() == 3);
-    CHECK(dump.tasks.size() == 4 + 1 + 6);
+    CHECK(live::all_tasks(dump).size() == 4 + 1 + 6);
     CHECK(rules_of(text) == Names{"service-pending"});
     CHECK(has(run({"lint", "-"}, text).out, "gpu: 1 task has no node: \"no suitable node"));
   }
@@ -200,7 +200,7 @@ TEST_CASE("of several lists the last counts, and a filtered one only updates it"
 TEST_CASE("JSON between tables adds what it knows") {
   const std::string json = R"([ { "ID": "aaaaaaaaaaaaaaaaaaaaaaaa4", "Description": { "Hostname": "fsn1-w" },
       "Spec": { "Labels": { "disk": "ssd" } } } ])";
-  const live::Dump dump = *live::read_dump("$ docker node inspect fsn1-w\n" + json + "\n" + kRows, "paste").dump;
+  const live::Swarm dump = *live::read_dump("$ docker node inspect fsn1-w\n" + json + "\n" + kRows, "paste").dump;
   REQUIRE(dump.nodes.size() == 4);
   CHECK(label_of(dump.nodes[0], "disk") == "ssd");
   CHECK(dump.nodes[0].availability == "pause");

@@ -23,8 +23,8 @@ Service proxy_of(const std::string& name, const std::string& recipe, const std::
 const MemberTest* test_among(const std::vector<Service>& services) {
   deploy::test::DeployCase swarm;
   for (const Service& service : services) swarm.start(service);
-  const Present present{{}, swarm.read(), {}, {}};
-  return test_of_member(present, present.swarm.services.at(services.back().name()));
+  const Present present{swarm.read(), {}};
+  return test_of_member(present, *present.swarm.find_service(services.back().name()));
 }
 
 TEST_CASE("a member of a recipe gets the test of its product, whatever the copy is called") {

@@ -85,9 +85,10 @@ TEST_CASE_FIXTURE(DeployCase, "the list shows no control character of a name") {
 }
 
 TEST_CASE_FIXTURE(DeployCase, "an answer that is no list is not taken for an empty Swarm") {
-  for (std::string SwarmAnswers::*answer : {&SwarmAnswers::nodes, &SwarmAnswers::services, &SwarmAnswers::tasks,
-                                            &SwarmAnswers::networks, &SwarmAnswers::secrets, &SwarmAnswers::configs}) {
-    SwarmAnswers broken = answers();
+  for (std::string live::SwarmAnswers::*answer :
+       {&live::SwarmAnswers::nodes, &live::SwarmAnswers::services, &live::SwarmAnswers::tasks,
+        &live::SwarmAnswers::networks, &live::SwarmAnswers::secrets, &live::SwarmAnswers::configs}) {
+    live::SwarmAnswers broken = answers();
     broken.*answer = "<html>Bad Gateway</html>";
     CHECK_FALSE(read_swarm(broken).has_value());
   }

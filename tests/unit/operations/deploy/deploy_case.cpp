@@ -58,7 +58,7 @@ Recorded object(const std::string& kind, const std::string& name, const Body& mo
   Body body{{"Name", name}, {"Labels", {{"com.docker.stack.namespace", "shop"}}}};
   body.update(kind == "network" ? Body{{"Driver", "overlay"}} : Body{{"Data", "b25l"}});
   body.merge_patch(more);
-  return {kind, body.dump(), ""};
+  return {kind, body.dump()};
 }
 
 DeployCase::DeployCase() {
@@ -145,7 +145,7 @@ void DeployCase::set_update(const std::string& service, const std::string& state
   stored(service)["UpdateStatus"] = {{"State", state}, {"Message", "the message of Swarm"}};
 }
 
-SwarmAnswers DeployCase::answers() const {
+live::SwarmAnswers DeployCase::answers() const {
   Body info{{"Name", "n1"}, {"SystemTime", timestamp(clock)}};
   info["Swarm"]["Cluster"]["ID"] = "this-swarm";
   return {info.dump(),
@@ -159,7 +159,7 @@ SwarmAnswers DeployCase::answers() const {
           api_version};
 }
 
-Swarm DeployCase::read() const { return read_swarm(answers()).value(); }
+Swarm DeployCase::read() const { return live::read_swarm(answers()).value(); }
 
 RequestedStack& DeployCase::ask(const std::vector<Service>& wanted, const std::vector<Recorded>& own_objects) {
   const std::string name = wanted.front().stack();
@@ -167,7 +167,7 @@ RequestedStack& DeployCase::ask(const std::vector<Service>& wanted, const std::v
   if (stack == request.stacks.end()) stack = request.stacks.emplace(stack);
   *stack = {.name = name, .file = name + ".yml", .written = file_of(wanted)};
   std::vector<Recorded> requests = own_objects;
-  for (const Service& service : wanted) requests.push_back({"service", service.body.dump(), login});
+  for (const Service& service : wanted) requests.push_back({"service", service.body.dump()});
   add_recorded(*stack, requests);
   return *stack;
 }
@@ -189,8 +189,12 @@ LookupAnswer DeployCase::answer_to(const Lookup& lookup) const {
 
 const Changes& DeployCase::plan() {
   swarm = read();
-  lookups = lookups_for(request, swarm);
+  lookups = anonymous_lookups(request, swarm);
   for (auto& [lookup, answer] : lookups) answer = answer_to(lookup);
+  request.logins.clear();
+  for (const std::string& image : images_for_logins(request, lookups)) add_login(request, image, login);
+  for (const auto& [lookup, unanswered] : lookups_with_logins(request, swarm, lookups))
+    lookups[lookup] = answer_to(lookup);
   changes_ = plan_deploy(request, swarm, lookups);
   return changes_;
 }

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "planner/input/live/read_swarm.hpp"
 #include "planner/operations/deploy/refusals.hpp"
 #include "tests/unit/operations/deploy/service_body.hpp"
 
@@ -50,7 +51,7 @@ class DeployCase {
   void create(const Recorded& object);
   void set_update(const std::string& service, const std::string& state);
 
-  SwarmAnswers answers() const;
+  live::SwarmAnswers answers() const;
   Swarm read() const;
 
   // ---- The request
@@ -84,7 +85,7 @@ class DeployCase {
   std::set<std::string> absent_images, private_images, images_on_engine;
   bool is_registry_down = false;
 
-  /// The client has this login when `ask` is called. The registries accept only `valid_login`.
+  /// The client has this login. The registries accept only `valid_login`.
   std::string login;
   const std::string valid_login = "eyJ1c2VybmFtZSI6Im1lIiwicGFzc3dvcmQiOiJvayJ9";  // me, ok
   const std::string wrong_login = "eyJ1c2VybmFtZSI6Im1lIiwicGFzc3dvcmQiOiJubyJ9";  // me, no

@@ -85,10 +85,10 @@ TEST_CASE("a snapshot keeps where a volume is, and no part of a password beside 
 TEST_CASE("a snapshot is read back") {
   const live::DumpReading reading = live::read_dump(taken().text, "swarm.json");
   REQUIRE(reading.dump);
-  const live::Dump& dump = *reading.dump;
+  const live::Swarm& dump = *reading.dump;
   REQUIRE(dump.nodes.size() == 2);
   REQUIRE(dump.services.size() == 1);
-  const live::DumpedService& read = dump.services[0];
+  const live::RunningService& read = dump.services[0];
   CHECK(read.name == "shop_api");
   CHECK(read.replicas == 3);
   CHECK(values_of(read.constraints) == std::vector<std::string>{"node.role==worker"});
@@ -102,18 +102,18 @@ TEST_CASE("a snapshot is read back") {
   CHECK(read.restart->max_attempts == 3);
   CHECK(read.update->order == "start-first");
   CHECK(read.update_state == "paused");
-  REQUIRE(dump.tasks.size() == 1);
-  CHECK(dump.tasks[0].node == "id-w");
+  REQUIRE(live::all_tasks(dump).size() == 1);
+  CHECK(live::all_tasks(dump)[0]->node == "id-w");
   REQUIRE(dump.networks.size() == 1);
   CHECK(dump.networks[0].subnets == std::vector<std::string>{"10.0.1.0/24"});
-  CHECK(dump.configs.at(0).name == "site.conf");
-  CHECK(dump.secrets.at(0).name == "key");
+  CHECK(dump.objects.contains({"config", "site.conf"}));
+  CHECK(dump.objects.contains({"secret", "key"}));
   CHECK(dump.address_pools == std::vector<std::string>{"10.64.0.0/12"});
   CHECK(dump.autolock);
 }
 
 TEST_CASE("services and tasks are part of the layout") {
-  const live::Dump dump = *live::read_dump(taken().text, "swarm.json").dump;
+  const live::Swarm dump = *live::read_dump(taken().text, "swarm.json").dump;
   const model::Cluster made = live::make_cluster(dump, live::find_places(dump, {}));
   REQUIRE(made.services.size() == 1);
   REQUIRE(made.services[0].networks.size() == 1);
@@ -124,7 +124,7 @@ TEST_CASE("services and tasks are part of the layout") {
 }
 
 TEST_CASE("addresses are counted in the subnets that networks have, and only for services that use one") {
-  live::Dump dump = *live::read_dump(taken().text, "swarm.json").dump;
+  live::Swarm dump = *live::read_dump(taken().text, "swarm.json").dump;
   const auto networks = [&] {
     const model::Cluster made = live::make_cluster(dump, live::find_places(dump, {}));
     return capacity::overlay_networks(stackfile::make_stack(made), made.network);

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace planner::deploy {
+namespace planner::live {
 
 using Spec = nlohmann::json;
 using SharedSpec = std::shared_ptr<const Spec>;
@@ -43,6 +43,9 @@ const Spec& list_at(const Spec& spec, std::string_view keys);
 void set_at(Spec& spec, const SpecPath& path, Spec value);
 void set_at(Spec& spec, std::string_view keys, Spec value);
 
+/// Removes the members that are empty, false or 0, unless that has a meaning of its own.
+Spec without_empty_values(Spec spec);
+
 /// Returns the spec of a service with the engine's defaults, with names for IDs, and without empty values. Lists whose
 /// order has no meaning are sorted. Variables, secrets and configs become objects by name, and `Kind` has the mode.
 Spec comparable_spec(Spec spec, const NetworkNames& networks);
@@ -50,4 +53,4 @@ Spec comparable_spec(Spec spec, const NetworkNames& networks);
 /// Returns what Swarm compares to decide whether a task is outdated, apart from the placement.
 Spec comparable_task(const Spec& task_template, const NetworkNames& networks);
 
-}  // namespace planner::deploy
+}  // namespace planner::live

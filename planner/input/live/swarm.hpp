@@ -1,20 +1,25 @@
 #pragma once
-// Nodes, services, tasks and networks of a running Swarm, and the names of its secrets and configs, as `docker …
-// inspect` and `swarmplan snapshot` print them. A dump may have nodes only, or only what Docker's tables show of them.
+// The model of a running Swarm. read_swarm.hpp makes it from the answers of a manager, and read_dump.hpp from a
+// snapshot or from what Docker's commands have printed. That may have nodes only, or only what Docker's tables show.
 #include <cstdint>
+#include <deque>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "planner/base/docker/node_filters.hpp"
 #include "planner/base/model/service.hpp"
 #include "planner/base/text/source_range.hpp"
 #include "planner/input/live/dump_files.hpp"
+#include "planner/input/live/task.hpp"
 
 namespace planner::live {
 
-struct DumpedLabel {
+struct Label {
   std::string key;
   std::string value;
   text::SourceRange where;  // of the key
@@ -24,7 +29,7 @@ struct DumpedLabel {
 using GenericResources = std::vector<std::pair<std::string, std::int64_t>>;
 
 /// A member of the Raft group.
-struct DumpedManager {
+struct RaftMember {
   bool leader = false;
   std::string reachability;  // "reachable", "unreachable", "unknown"; empty if the dump does not say it
   std::string endpoint{};    // where the other managers call it, "10.0.0.1:2377"; empty: unknown
@@ -35,7 +40,7 @@ struct DumpedManager {
 /// platform or resources; from `info` on no state, and the nodes need not be all.
 enum class NodeSource { inspect, node_ls, info, service_ps };
 
-struct DumpedNode {
+struct Node {
   std::string id;
   std::string hostname;
   std::string role;                               // "manager" or "worker"; this and the next two are empty if missing
@@ -44,51 +49,55 @@ struct DumpedNode {
   std::string address;                            // the node's address, as seen by the managers
   std::string engine;                             // "28.5.1"
   std::string os, arch;                           // "linux", "x86_64"
-  std::optional<DumpedManager> manager;           // nullopt: no member of the Raft group
+  std::optional<RaftMember> manager;              // nullopt: no member of the Raft group
   std::optional<std::int64_t> nano_cpus, memory;  // bytes
   GenericResources generic;
   std::vector<std::pair<std::string, std::string>> engine_labels;  // sorted
   std::int64_t changed = 0;         // when the node last changed, as its state does; seconds since 1970; 0: unknown
-  std::vector<DumpedLabel> labels;  // of the node (Spec.Labels), in the order of the file
+  std::vector<Label> labels;        // of the node (Spec.Labels), in the order of the file
   text::SourceRange where;          // of its host name
   std::int64_t created = 0;         // when it joined, as `changed`
   bool awaits_new_leader = false;   // its status says that it is unknown because the leader changed
   NodeSource source = NodeSource::inspect;
   std::int64_t version = 0;  // Version.Index, which grows with every change; 0: unknown
+  // A snapshot lacks these, so only read_swarm sets them.
+  SharedSpec json{};  // the spec, which an update of the node replaces as a whole
+  std::optional<std::vector<docker::Plugin>> plugins{};
 };
 
-struct DumpedPlatform {
-  std::string os, arch;
+using Nodes = std::vector<const Node*>;
+
+/// The spec of a service, whether it runs or is requested. Environment and labels are sorted, and lack the labels that
+/// the client adds. It always has `reserve`, `limit` and the three policies.
+struct ServiceSpec : model::Service {
+  std::vector<docker::Platform> platforms;  // of the image; empty: any
+  // parse_specs sets the rest, which takes too much time and memory for a report on thousands of services.
+  SharedSpec json, comparable;
+  std::vector<yaml::YamlField> volume_definitions;  // of the volumes that it mounts
 };
 
-/// A service as it runs, and what only the Swarm knows of it. Its networks are ids, and its image has a digest if the
-/// client resolved it. Environment and labels are sorted, and lack the labels that the client adds. A snapshot may have
-/// the names of variables and options without their values. It always has `reserve`, `limit` and the three policies.
-struct DumpedService : model::Service {
+/// Its networks are ids, and its image has a digest if the client resolved it. A snapshot may have the names of
+/// variables and options without their values.
+struct RunningService : ServiceSpec {
   std::string id;
-  std::vector<DumpedPlatform> platforms;  // of the image; empty: any
+  std::string spec_text;     // the JSON of its spec; empty if only a table shows the service
   std::string update_state;  // "updating", "paused", "completed", "rollback_paused" …; empty: never updated
   std::string update_message;
   std::int64_t update_started = 0;        // seconds since 1970; 0: unknown
-  bool limits_swap = false;               // has SwapBytes or MemorySwappiness
   std::int64_t version = 0, changed = 0;  // as those of a node
   std::int64_t created = 0;               // as `changed`
-};
+  std::int64_t iteration = 0;             // the present run of a job
+  std::vector<Task> tasks;                // The newest comes first.
 
-struct DumpedTask {
-  std::string id;
-  std::string service;  // id
-  std::string node;     // id; empty: none yet
-  int slot = 0;         // 0 for a global service
-  std::string state;    // "running", "pending", "rejected" …
-  std::string desired;  // "running", "shutdown" …
-  std::string why;      // the engine's error, else its message
-  std::string image{};
-  std::int64_t created = 0;               // seconds since 1970; 0: unknown
-  std::int64_t age = -1;                  // in a table: for how many seconds it has had its state; -1: unknown
-  std::int64_t version = 0, changed = 0;  // as those of a node
-  std::int64_t started = 0;               // when it got its state, as `created`
-  std::int64_t forced = 0;                // the updates with --force before it
+  // Only read_swarm sets the rest.
+  SharedSpec previous;    // null without a previous spec
+  SharedSpec task_ports;  // The tasks have the ports in this order, which an update that only reorders them leaves.
+  std::vector<model::PortMapping> published;  // also the ports that Swarm has chosen
+
+  bool is_rolling() const { return update_state == "updating" || update_state == "rollback_started"; }
+  bool is_paused() const { return update_state.ends_with("paused"); }
+  /// Returns true if Swarm leaves a task alone that has ended with exit code 0.
+  bool may_end() const { return is_job() || restart_condition().value_or("any") != "any"; }
 };
 
 /// A row of `docker service ls`, or what a list of tasks shows of a service with slots that Swarm has given up.
@@ -114,32 +123,41 @@ struct NoLeader {
   std::vector<KnownManager> managers{};  // as that engine remembers them, else from an earlier list of nodes
 };
 
-struct DumpedNetwork {
-  std::string id;
-  std::string name;
+/// A network, a secret or a config.
+struct Object {
+  std::string kind, name;
+  SharedSpec json;  // the spec of a secret or config, or all of a network
+  std::string id = {};
+  std::int64_t version = 0;
+
+  /// Returns the kind and the name for the output, which often ends up in the log of a CI job.
+  std::string shown() const;
+};
+
+/// The kind and the name of an object.
+using ObjectKey = std::pair<std::string, std::string>;
+
+struct Network : Object {
   bool ingress = false;
   std::vector<std::string> subnets;
   bool encrypted = false;
-  bool overlay = true;   // false for a network of one engine, such as a bridge
-  bool has_mtu = false;  // it was created with an MTU of its own
+  bool overlay = true;    // false for a bridge, for example
+  bool is_local = false;  // only one engine has it
+  bool has_mtu = false;   // it was created with an MTU of its own
   text::SourceRange where{};
   std::vector<std::string> peers{};  // addresses of the nodes that are on it
 };
 
-/// A secret or config.
-struct DumpedObject {
-  std::string id;
-  std::string name;
-};
-
-struct Dump {
+struct Swarm {
   std::string file;               // as the user named it
-  std::vector<DumpedNode> nodes;  // each once
-  std::vector<DumpedService> services;
-  std::vector<DumpedTask> tasks;
-  std::vector<DumpedTask> left_out_tasks;  // rows that show too little of their service; `service` is its name
-  std::vector<DumpedNetwork> networks;
-  std::vector<DumpedObject> secrets, configs;
+  std::vector<Node> nodes;        // each once
+  std::vector<RunningService> services;
+  /// The input lacks the services of these tasks. A reader puts all tasks here, until assign_tasks moves them.
+  std::deque<Task> other_tasks;
+  std::vector<Task> left_out_tasks;  // rows that show too little of their service; `service` is its name
+  std::vector<Network> networks;
+  std::map<ObjectKey, Object> objects;  // the secrets and configs
+  NetworkNames network_names;
   std::vector<yaml::YamlField> volumes;     // that services mount, each once, defined as in a stack file
   std::vector<std::string> address_pools;   // of the Swarm, CIDR; empty: unknown
   std::optional<int> mask, data_path_port;  // as given at init; nullopt: unknown
@@ -156,7 +174,23 @@ struct Dump {
   std::vector<std::string> not_shown;  // what the forms of the input cannot show, in whole sentences
   std::vector<std::string> earlier_leaders;  // other nodes that lead in earlier lists of the same text
   std::optional<NoLeader> no_leader;         // unless it is over, the rest of the dump is outdated or empty
+  /// The host name and the newest version of the API of the manager that has answered. Both are empty in a snapshot.
+  std::string manager, api_version;
+
+  const RunningService* find_service(std::string_view name) const;
+  const Node* find_node(std::string_view node_id) const;
+  /// Finds a secret, a config, or a network that is not local.
+  const Object* find_object(const ObjectKey& key) const;
 };
+
+/// Returns the tasks of all services, and then the others.
+std::vector<const Task*> all_tasks(const Swarm& swarm);
+
+/// Returns the ids of the networks that services use and `networks` lacks. The engine does not list that of the host.
+std::set<std::string> unlisted_networks(const Swarm& swarm);
+
+/// Returns "a", "a or b" and so on.
+std::string names_of(const Nodes& nodes);
 
 /// Above 0 if the first description of a node, a service or a task is the newer one; 0 if nothing in them tells.
 template <class Object>
@@ -166,27 +200,39 @@ std::int64_t newer_by(const Object& a, const Object& b) {
 }
 
 /// The remarks, and then what is not shown.
-std::vector<std::string> limits_of(const Dump& dump);
+std::vector<std::string> limits_of(const Swarm& dump);
 
-inline bool lacks_leader(const Dump& dump) { return dump.no_leader && !dump.no_leader->over; }
+inline bool lacks_leader(const Swarm& dump) { return dump.no_leader && !dump.no_leader->over; }
 
 /// A manager whose machine has joined again as another node. It counts in the majority, and never votes again.
-inline bool is_replaced(const DumpedNode& node) { return node.manager && !node.manager->successor.empty(); }
+inline bool is_replaced(const Node& node) { return node.manager && !node.manager->successor.empty(); }
 
 /// A node that was promoted and has not joined the Raft group.
-inline bool awaits_promotion(const DumpedNode& node) { return node.role == "manager" && !node.manager; }
+inline bool awaits_promotion(const Node& node) { return node.role == "manager" && !node.manager; }
 
 /// The host name, else the id.
-inline const std::string& name_of(const DumpedNode& node) { return node.hostname.empty() ? node.id : node.hostname; }
+inline const std::string& name_of(const Node& node) { return node.hostname.empty() ? node.id : node.hostname; }
 
 /// A manager that cannot vote, or a worker that runs no tasks.
-inline bool is_down(const DumpedNode& node) {
+inline bool is_down(const Node& node) {
   if (is_replaced(node)) return true;
   if (node.manager && !node.manager->reachability.empty()) return node.manager->reachability == "unreachable";
   return node.state == "down" || node.state == "disconnected";
 }
 
+/// Returns true if the node is Ready and Active, as far as the input shows that. A manager needs no vote for it.
+inline bool takes_tasks(const Node& node) {
+  const bool is_ready = node.state.empty() ? !is_down(node) : node.state == "ready" && !is_replaced(node);
+  return is_ready && (node.availability.empty() || node.availability == "active");
+}
+
+/// Returns true if the task still runs, on a node that can say when it has stopped.
+bool is_seen_running(const Task& task, const Swarm& swarm);
+
+/// Returns what constraints can ask of the node.
+docker::NodeAttributes attributes_of(const Node& node);
+
 /// The value of a node label, or of "engine.labels.NAME"; empty if the node lacks it, as in Swarm.
-std::string_view label_of(const DumpedNode& node, std::string_view key);
+std::string_view label_of(const Node& node, std::string_view key);
 
 }  // namespace planner::live

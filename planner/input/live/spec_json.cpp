@@ -1,5 +1,5 @@
 // The defaults are those of github.com/moby/moby daemon/cluster/convert and of github.com/moby/swarmkit api/defaults.
-#include "planner/operations/deploy/spec_json.hpp"
+#include "planner/input/live/spec_json.hpp"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -9,7 +9,7 @@
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/word_list.hpp"
 
-namespace planner::deploy {
+namespace planner::live {
 namespace {
 
 constexpr std::int64_t kSecond = 1'000'000'000;
@@ -191,6 +191,11 @@ void set_at(Spec& spec, const SpecPath& path, Spec value) {
 
 void set_at(Spec& spec, std::string_view keys, Spec value) { set_at(spec, path_of(keys), std::move(value)); }
 
+Spec without_empty_values(Spec spec) {
+  drop_empty_values(spec, "");
+  return spec;
+}
+
 Spec comparable_spec(Spec spec, const NetworkNames& networks) {
   set_default(spec, "TaskTemplate/Runtime", "container");
   settle_mode(spec);
@@ -211,4 +216,4 @@ Spec comparable_task(const Spec& task_template, const NetworkNames& networks) {
   return task;
 }
 
-}  // namespace planner::deploy
+}  // namespace planner::live
