@@ -30,8 +30,10 @@ bool runs_programs(const Arguments& arguments) {
   return std::visit(
       []<class Command>(const Command& command) {
         if constexpr (std::is_same_v<Command, RehearseArguments> || std::is_same_v<Command, SnapshotArguments> ||
-                      std::is_same_v<Command, DeployArguments> || std::is_same_v<Command, DriftArguments>)
+                      std::is_same_v<Command, DeployArguments>)
           return true;
+        else if constexpr (std::is_same_v<Command, DriftArguments>)
+          return command.root.empty() || command.swarm.asked();
         else if constexpr (requires { command.swarm.live; })
           return command.swarm.asked();
         else if constexpr (requires { command.from_live; })
@@ -54,6 +56,7 @@ void refuse_links_out(const Command& command) {
     if constexpr (requires { command.swarm; }) std::ranges::for_each(command.swarm.parts, check);
     if constexpr (requires { command.places; }) check(command.places.file);
     if constexpr (requires { command.variables; }) std::ranges::for_each(command.variables.env_files, check);
+    if constexpr (requires { command.env_files; }) std::ranges::for_each(command.env_files, check);
     if constexpr (requires { command.database; }) check(command.database);
     if constexpr (requires { command.image_tar; }) check(command.image_tar);
     if constexpr (requires { command.images; }) std::ranges::for_each(command.images, check);

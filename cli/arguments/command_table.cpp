@@ -832,7 +832,8 @@ constexpr OptionGroup kStackGroups[] = {{"Output", "--stack --explain"},
 constexpr OptionGroup kPlanGroups[] = {kOutput, kChecks, kInput};
 constexpr OptionGroup kDeployGroups[] = {
     kInput,
-    {"Deploy", "--check --wait --prune --with-registry-auth --resolve-image --allow --timeout --detach --context"},
+    {"Deploy",
+     "--check --wait --yes --prune --with-registry-auth --resolve-image --allow --timeout --detach --context"},
     kOutput};
 constexpr OptionGroup kReportGroups[] = {kOutput, kFixes, kChecks, kInput, kSwarm};
 constexpr OptionGroup kLintGroups[] = {

@@ -93,7 +93,7 @@ class DeployCommand {
   planner::deploy::Lookups look_up_images() {
     planner::deploy::Lookups lookups = planner::deploy::anonymous_lookups(request_, swarm_);
     reader_.look_up(lookups);
-    fetch_logins(planner::deploy::images_for_logins(request_, lookups), request_, swarm_.api_version, streams_);
+    fetch_logins(planner::deploy::images_for_logins(request_, swarm_, lookups), request_, swarm_.api_version, streams_);
     planner::deploy::Lookups with_logins = planner::deploy::lookups_with_logins(request_, swarm_, lookups);
     reader_.look_up(with_logins);
     lookups.merge(with_logins);

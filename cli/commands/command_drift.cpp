@@ -1,4 +1,5 @@
 // drift: prints how a running Swarm differs from its spec, and the command that removes each difference.
+
 #include "cli/commands/commands.hpp"
 #include "cli/commands/deploy_input.hpp"
 #include "cli/console/colours.hpp"
@@ -52,18 +53,21 @@ DeployInput stacks_to_compare(const planner::pipeline::DriftQuestion& question, 
   return input;
 }
 
+void leave_out_services(const std::string& why, planner::drift::Drift& drift) {
+  drift.not_compared.push_back("services: " + why);
+  drift.lacks_services = true;
+}
+
 void compare_services(const planner::pipeline::DriftQuestion& question, const planner::model::Cluster& planned,
                       planner::live::Swarm swarm, const planner::drift::Commands& commands,
                       planner::drift::Drift& drift) {
   const bool is_snapshot = swarm.api_version.empty();
   const DeployInput input =
       has_docker() ? stacks_to_compare(question, is_snapshot ? kAnyApiVersion : swarm.api_version) : DeployInput();
-  if (input.request.stacks.empty()) {
-    drift.not_compared.emplace_back(has_docker() ? "services: the spec is invalid with the values of its variables"
-                                                 : "services: that needs the Docker client, which is not in PATH");
-    drift.lacks_services = true;
-    return;
-  }
+  if (input.request.stacks.empty())
+    return leave_out_services(has_docker() ? "the spec is invalid with the values of its variables"
+                                           : "that needs the Docker client, which is not in PATH",
+                              drift);
   if (is_snapshot) planner::live::parse_specs(swarm);
   planner::deploy::add_service_drift(input.request, planned, swarm, commands, drift);
 }
@@ -91,12 +95,15 @@ ExitCode command(const DriftArguments& arguments, Streams& streams) {
       .spec = {spec, text},
       .snapshot = {snapshot.name, snapshot.text},
       .format = arguments.format,
-      .inputs = input_files(read, {arguments.env_files, true}, {}, bounds_of(arguments.root)),
+      .inputs = input_files(read, {arguments.env_files, arguments.root.empty()}, {}, bounds_of(arguments.root)),
       .columns = streams.columns_out.value_or(planner::text::kPageWidth),
       .context = arguments.swarm.context};
   const std::optional<planner::live::Swarm> asked = is_asked ? std::optional(running_swarm(question)) : std::nullopt;
   if (asked) question.asked = &*asked;
-  question.compare_services = [&](auto&&... parts) { compare_services(question, parts...); };
+  question.compare_services = [&](const auto& planned, const auto& swarm, const auto& commands, auto& drift) {
+    if (arguments.root.empty()) return compare_services(question, planned, swarm, commands, drift);
+    leave_out_services("that needs the Docker client, which --root cannot keep inside its folder", drift);
+  };
 
   const planner::pipeline::DriftAnswer answer = planner::pipeline::find_drift(question);
   read[spec] = text;

@@ -186,6 +186,10 @@ void add_stacks(SpecWithValues& values, DeployInput& input) {
         stack.contents[{object.kind, object.name}] = std::move(*object.content);
       else
         stack.lacking_variables[{object.kind, object.name}] = object.variable;
+    for (const auto& [name, value] : shell_variables()) stack.values.insert(value);
+    for (const planner::model::StackSource& source : facts.cluster.stacks)
+      if (source.input)
+        for (const auto& [name, value] : source.input->scope->known) stack.values.insert(value);
     stack.with_local_data = in_files.with_local_data;
     stack.allows_two_writers = in_files.allows_two_writers;
     stack.allows_plain_overlays = in_files.allows_plain_overlays;

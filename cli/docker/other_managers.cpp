@@ -27,8 +27,8 @@ Error with_other_managers(const Error& error, const std::vector<SshHost>& manage
                      present.port.empty() ? "" : ":" + present.port);
   }
   if (lines.empty()) return error;
-  return {ExitCode::machine,
-          Message("{}\nTo reach a manager of the spec, run one of these:{}", Lines{error.what()}, lines)};
+  return {ExitCode::machine, Message("{}\nTo reach a manager of the spec, {}run one of these:{}", Lines{error.what()},
+                                     context.empty() ? "" : "leave out --context, and ", lines)};
 }
 
 }  // namespace docker_api

@@ -20,7 +20,6 @@ struct ClientRun {
   /// The client's working directory, or empty for ours.
   std::string directory = {};
   /// The complete environment, as "KEY=value". DOCKER_TLS_VERIFY is left out, because no option overrides it.
-
   std::vector<std::string> environment = {};
   /// The client then asks its credential helper once for each service.
   bool with_logins = false;

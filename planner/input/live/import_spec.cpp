@@ -212,9 +212,10 @@ SpecServices spec_services(const Swarm& dump, const model::Cluster& running) {
     if (const std::string_view optional = service.label(model::kOptionalLabel);
         optional == "true" || optional == "false")
       entries.emplace_back("optional", optional == "true" ? Toml("true") : Toml("false"));
-    result.text += Toml("\n[services.{}]\n{}", toml_text::toml_key(name), lines_of(entries));
+    result.text += Toml("\n[services.{}]\n", toml_text::toml_key(name));
     if (!settings.left_out.empty())
       result.text += toml_comment(fmt::format("Not imported: {}", fmt::join(settings.left_out, ", ")));
+    result.text += lines_of(entries);
     result.names.emplace(service.name, name);
   }
   return result;

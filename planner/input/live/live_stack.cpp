@@ -182,11 +182,14 @@ yaml::YamlValue StackWriter::networks_by_key(yaml::YamlValue attachments, const 
       continue;
     }
     yaml::take(entry, "id");
-    if (std::optional<yaml::YamlValue> aliases = yaml::take(entry, "aliases")) {
-      // The client adds the service's own name.
-      std::erase_if(aliases->items, [&](const yaml::YamlValue& alias) { return alias.text == key; });
-      yaml::add_if_any(entry, "aliases", std::move(*aliases));
+    // The client adds the service's own name.
+    yaml::YamlValue aliases = yaml::take(entry, "aliases").value_or(yaml::new_sequence());
+    if (std::erase_if(aliases.items, [&](const yaml::YamlValue& alias) { return alias.text == key; }) == 0) {
+      miss(fmt::format("{0}: it lacks the alias {0} in the network {1}, which a deploy of this file adds.", key,
+                       network->name));
+      result_.has_all_settings = false;
     }
+    yaml::add_if_any(entry, "aliases", std::move(aliases));
     const std::string own = is_ours(at(*network->json, "Labels")) ? short_name(network->name) : network->name;
     yaml::add(by_key, own, std::move(entry));
     networks_.emplace(own, network_definition(*network, own));

@@ -104,12 +104,18 @@ std::string list_of_changes(const Changes& changes) {
 
 std::string question_before(const Changes& changes) {
   constexpr std::size_t kMostNames = 5;
-  std::vector<std::string> restarted, removed, clauses;
+  std::vector<std::string> restarted, stopped, removed, clauses;
   for (const StackChanges& stack : changes.stacks)
     for (const ServiceChange& service : stack.services)
-      if (service.action == Action::remove || service.restarts)
-        (service.action == Action::remove ? removed : restarted).push_back(service.name());
+      if (service.action == Action::remove)
+        removed.push_back(service.name());
+      else if (service.action == Action::update && service.is_off() &&
+               std::ranges::any_of(service.running->tasks, &Task::is_live))
+        stopped.push_back(service.name());
+      else if (service.restarts)
+        restarted.push_back(service.name());
   if (!restarted.empty()) clauses.push_back("restarts " + text::folded(restarted, kMostNames));
+  if (!stopped.empty()) clauses.push_back("stops " + text::folded(stopped, kMostNames));
   if (!removed.empty()) clauses.push_back("removes " + text::folded(removed, kMostNames));
   return clauses.empty() ? "" : fmt::format("This deploy {}. Continue? [y/N] ", fmt::join(clauses, ", and "));
 }

@@ -84,12 +84,10 @@ void check_labels(const Check& check, const RequestedStack& stack, const Service
     }
   const bool serves =
       change.running != nullptr && !service.ports.empty() && std::ranges::any_of(change.running->tasks, &Task::is_live);
-
   for (const docker::Constraint& constraint : docker::read_placement(service.constraints).constraints) {
     if (!constraint.equal || !constraint.key.starts_with(kNodeLabel)) continue;
     const std::string key = constraint.key.substr(kNodeLabel.size());
     if (some_node_has(check.swarm, key, constraint.value)) continue;
-
     if (service.is_global() && !serves && !is_label_of_spec(check, key))
       check.note(
           fmt::format("{} has no task, because no node has the label {}={}.", change.name(), key, constraint.value));

@@ -83,7 +83,7 @@ void check_new_objects(const Check& check) {
       const Object& object = *change.requested;
       const auto [first_stack, first] =
           created.try_emplace({object.kind, object.name}, stack.stack, &object).first->second;
-      if (has_other_definition(object, *first))
+      if (has_other_definition(object, *first) || has_other_definition(*first, object))
         check.refuse(
             {"",
              fmt::format("The stacks {} and {} define the {} differently, and a Swarm has only one of that name.",

@@ -54,7 +54,8 @@ class RoomCheck {
       for (auto& [node, holding] : holdings_of(service)) held_[node][service.name] = std::move(holding.share);
   }
 
-  /// What a service gives up counts as free for all others, because a pending task starts as soon as there is room.
+  /// What a service gives up counts as free for the others of its stack, because a pending task starts as soon as there
+  /// is room.
   void release(const ServiceChange& change) {
     for (auto& [node, shares] : held_) shares.erase(change.name());
   }
@@ -115,13 +116,14 @@ class RoomCheck {
     return shortage;
   }
 
-  /// With start-first, one new task at a time needs room while all old ones still hold theirs.
+  /// With start-first, one new task at a time needs room while all old ones still hold theirs. Added replicas start at
+  /// once.
   std::optional<Shortage> room_beside_old_tasks(const ServiceChange& change, const live::TaskNeeds& needs) const {
     if (change.action != Action::update || !change.restarts || change.target.update_order() != "start-first") return {};
     const Holdings own = holdings_of(*change.running);
     if (own.empty() || change.target.count() < change.running->count()) return {};
     Shortage beside = room_for(change, needs, own);
-    beside.wanted = 1;
+    beside.wanted = 1 + change.target.count() - change.running->count();
     beside.is_beside_old_tasks = true;
     return beside;
   }
@@ -138,20 +140,28 @@ class RoomCheck {
 
 }  // namespace
 
+/// A later stack frees no room for an earlier one, and a service that is pruned after the jobs frees none for them.
 void check_room(const Check& check) {
   RoomCheck room(check);
-  std::vector<const ServiceChange*> changes;
-  for (const StackChanges& stack : check.changes.stacks)
+  for (const StackChanges& stack : check.changes.stacks) {
+    std::vector<const ServiceChange*> awaited, others, pruned_late;
     for (const ServiceChange& change : stack.services) {
-      if (change.action == Action::remove || !keeps_its_shape(change)) room.release(change);
+      if (change.action == Action::remove && stage_of_change(stack, change) > 0)
+        pruned_late.push_back(&change);
+      else if (change.action == Action::remove || !keeps_its_shape(change))
+        room.release(change);
       if (change.requested != nullptr && !change.is_off() && !model::is_scheduled(*change.requested))
-        changes.push_back(&change);
+        (change.runs_once() && stack.stack->stage_of(*change.requested).is_awaited ? awaited : others)
+            .push_back(&change);
     }
-  // If two services want the same room, the one that runs keeps it.
-  std::ranges::stable_sort(changes, {}, [](const ServiceChange* each) {
-    return std::pair(each->running == nullptr, !keeps_its_shape(*each));
-  });
-  for (const ServiceChange* change : changes) room.check(*change);
+    for (const ServiceChange* job : awaited) room.check(*job);
+    for (const ServiceChange* change : pruned_late) room.release(*change);
+    // If two services want the same room, the one that runs keeps it.
+    std::ranges::stable_sort(others, {}, [](const ServiceChange* each) {
+      return std::pair(each->running == nullptr, !keeps_its_shape(*each));
+    });
+    for (const ServiceChange* change : others) room.check(*change);
+  }
 }
 
 }  // namespace planner::deploy

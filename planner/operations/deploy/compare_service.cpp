@@ -30,7 +30,6 @@ void keep_foreign_settings(Spec& wanted, const RequestedService& requested, cons
     return;
   }
   // How Swarm was made to run a job once is no reason to run it again.
-
   if (!model::is_run_once(requested) || !running.may_end()) return;
   for (const char* keys : {"TaskTemplate/RestartPolicy", "UpdateConfig", "RollbackConfig"}) keep(path_of(keys));
   keep({"Labels", std::string(model::kOnceLabel)});

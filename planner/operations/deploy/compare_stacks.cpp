@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <limits>
 #include <nlohmann/json.hpp>
 
 #include "planner/base/docker/content_name.hpp"
@@ -74,18 +73,38 @@ void add_older_versions(StackChanges& changes, const std::set<ObjectKey>& used, 
   }
 }
 
-bool takes_over_from(const model::Service& service, const RunningService& removed) {
-  const auto is_its_port = [&](const model::PortMapping& port) {
-    return port.published && std::ranges::any_of(removed.ports, [&](const model::PortMapping& other) {
-             return *other.published == *port.published && *other.protocol == *port.protocol;
-           });
+bool has_port(const model::Service& service, const model::PortMapping& port) {
+  return std::ranges::any_of(service.ports, [&](const model::PortMapping& other) {
+    return *other.published == *port.published && *other.protocol == *port.protocol;
+  });
+}
+
+bool has_source(const model::Service& service, const model::Mount& mount) {
+  return std::ranges::any_of(service.volumes,
+                             [&](const model::Mount& other) { return *other.source == *mount.source; });
+}
+
+/// What both services have used at the same time so far is no reason to remove one first.
+bool takes_over_from(const ServiceChange& change, const RunningService& removed) {
+  const auto takes_port = [&](const model::PortMapping& port) {
+    return port.published && has_port(change.target, port) &&
+           (change.running == nullptr || !has_port(*change.running, port));
   };
-  const auto is_its_volume = [&](const model::Mount& mount) {
-    return std::ranges::any_of(removed.volumes, [&](const model::Mount& other) {
-      return !*other.read_only && !other.source->empty() && *other.source == *mount.source;
-    });
+  const auto takes_volume = [&](const model::Mount& mount) {
+    return !*mount.read_only && !mount.source->empty() && has_source(change.target, mount) &&
+           (change.running == nullptr || !has_source(*change.running, mount));
   };
-  return std::ranges::any_of(service.ports, is_its_port) || std::ranges::any_of(service.volumes, is_its_volume);
+  return change.requested != nullptr && change.is_sent() &&
+         (std::ranges::any_of(removed.ports, takes_port) || std::ranges::any_of(removed.volumes, takes_volume));
+}
+
+int stage_after_jobs(const StackChanges& stack) {
+  int after_jobs = 0;
+  for (const ServiceChange& change : stack.services)
+    if (change.requested != nullptr && change.runs_once())
+      if (const Stage stage = stack.stack->stage_of(*change.requested); stage.is_awaited)
+        after_jobs = std::max(after_jobs, stage.number + 1);
+  return after_jobs;
 }
 
 }  // namespace
@@ -110,17 +129,18 @@ std::vector<std::string> other_stacks(const Request& request, const Swarm& swarm
 }
 
 int stage_of_change(const StackChanges& stack, const ServiceChange& change) {
-  if (change.requested != nullptr) return stack.stack->stage_of(*change.requested).number;
-  int after_jobs = 0;
-  int first_need = std::numeric_limits<int>::max();
-  for (const ServiceChange& other : stack.services) {
-    if (other.requested == nullptr) continue;
-    const Stage stage = stack.stack->stage_of(*other.requested);
-    if (stage.is_awaited && other.runs_once()) after_jobs = std::max(after_jobs, stage.number + 1);
-    if (other.is_sent() && takes_over_from(other.target, *change.running))
-      first_need = std::min(first_need, stage.number);
+  if (change.requested != nullptr) {
+    const Stage own = stack.stack->stage_of(*change.requested);
+    const auto is_replaced = [&](const ServiceChange& other) {
+      return other.action == Action::remove && takes_over_from(change, *other.running);
+    };
+    const bool waits = !own.is_awaited && std::ranges::any_of(stack.services, is_replaced);
+    return waits ? std::max(own.number, stage_after_jobs(stack)) : own.number;
   }
-  return std::min(after_jobs, first_need);
+  int number = stage_after_jobs(stack);
+  for (const ServiceChange& other : stack.services)
+    if (takes_over_from(other, *change.running)) number = std::min(number, stage_of_change(stack, other));
+  return number;
 }
 
 std::set<ObjectKey> objects_in(const Spec& service) {

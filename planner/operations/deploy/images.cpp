@@ -9,6 +9,7 @@
 #include "planner/base/catalogue/served_product.hpp"
 #include "planner/base/docker/image_name.hpp"
 #include "planner/base/text/ascii.hpp"
+#include "planner/operations/deploy/changes.hpp"
 
 namespace planner::deploy {
 namespace {
@@ -144,13 +145,23 @@ Lookups anonymous_lookups(const Request& request, const Swarm& swarm) {
   return lookups;
 }
 
-std::vector<std::string> images_for_logins(const Request& request, const Lookups& anonymous) {
+/// Another placement restarts the tasks that have an older login, so that change needs to know whether there is a
+/// login.
+std::vector<std::string> images_for_logins(const Request& request, const Swarm& swarm, const Lookups& anonymous) {
   std::set<std::string> registries;
   std::vector<std::string> images;
-  for (const RequestedService* requested : services_with_images(request))
-    if ((request.with_registry_auth || has_failed(answer_to(anonymous, in_registry(*requested->image, "")))) &&
+  for (const RequestedService* requested : services_with_images(request)) {
+    const LookupAnswer* answer = answer_to(anonymous, in_registry(*requested->image, ""));
+    const RunningService* running = swarm.find_service(requested->name);
+    const bool may_need_login =
+        answer != nullptr
+            ? has_failed(answer)
+            : running != nullptr && running->previous &&
+                  std::ranges::any_of(differences_from_file(*requested, *running, swarm), &Difference::is_in_placement);
+    if ((request.with_registry_auth || may_need_login) &&
         registries.insert(docker::name_of_image(*requested->image).registry).second)
       images.push_back(*requested->image);
+  }
   return images;
 }
 

@@ -25,7 +25,7 @@ using Lookups = std::map<Lookup, LookupAnswer>;
 Lookups anonymous_lookups(const Request& request, const Swarm& swarm);
 
 /// Returns one image of each registry whose login the caller must add to the request.
-std::vector<std::string> images_for_logins(const Request& request, const Lookups& anonymous);
+std::vector<std::string> images_for_logins(const Request& request, const Swarm& swarm, const Lookups& anonymous);
 
 Lookups lookups_with_logins(const Request& request, const Swarm& swarm, const Lookups& anonymous);
 

@@ -68,6 +68,9 @@ struct RequestedStack {
   /// The deploy would create each of these objects from this variable, if it had a value.
   std::map<ObjectKey, std::string> lacking_variables = {};
 
+  /// The variables of the shell and of the env files have these values, which no log may show.
+  std::set<std::string> values = {};
+
   // add_recorded fills the rest, only for the stacks that the deploy needs.
   bool is_recorded = false;
   std::vector<RequestedService> services = {};  // sorted by name

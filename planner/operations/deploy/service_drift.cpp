@@ -75,7 +75,7 @@ class ServiceDrift {
     for (const std::string& what : settings.masked) masked_.push_back(what + " of " + running.name);
     for (const std::string& what : settings.unset) unset_.push_back(what + " of " + running.name);
     if (settings.differences.empty()) return add_misplaced_tasks(running);
-    const drift::Mend mend = mend_of(requested, running, settings.differences);
+    const drift::Mend mend = mend_of(requested, running, settings);
     for (drift::Difference& difference : settings.differences) {
       difference.mend = mend;
       add(std::move(difference));
@@ -83,17 +83,17 @@ class ServiceDrift {
   }
 
   drift::Mend mend_of(const RequestedService& requested, const RunningService& running,
-                      const std::vector<drift::Difference>& differences) const {
+                      const SettingDrift& settings) const {
     if (model::is_run_once(requested) || model::is_run_once(running))
       return by_hand("it runs once, and any change runs it again. After a rollback, leave it as it is");
     if (running.stack != requested.stack) return not_of_a_stack();
     drift::Mend deploy = commands_.deploy(running.name);
-    if (std::ranges::count(differences, "deploy.mode", &drift::Difference::setting) > 0)
+    if (std::ranges::count(settings.differences, "deploy.mode", &drift::Difference::setting) > 0)
       return by_hand("Swarm cannot change the mode: remove the service, then run " + deploy.words);
     // A spec without files may come from `import`, which leaves out commands, variables and volumes.
     const model::StackSource* source = model::find_stack(planned_, requested.stack);
-    const auto is_omitted = [](const drift::Difference& difference) { return !difference.planned; };
-    if ((source != nullptr && !source->files.empty()) || std::ranges::none_of(differences, is_omitted)) return deploy;
+
+    if ((source != nullptr && !source->files.empty()) || !settings.omits_a_value) return deploy;
     return by_hand(fmt::format("{} would remove the settings that {} omits. To keep them, add them from: {}",
                                deploy.words, commands_.spec,
                                text::shell_command({"swarmplan", "stack", "--from-live", running.stack})));
@@ -116,6 +116,8 @@ class ServiceDrift {
 
   void add_object(const ObjectChange& object) {
     has_uncompared_secret_ = has_uncompared_secret_ || object.is_uncompared;
+    if (object.running != nullptr && object.object().kind == "config" && text_at(*object.running->json, "Data").empty())
+      masked_.push_back("the content of the " + object.object().shown());
     if (!differs_from_existing(object)) return;
     add({Kind::swarm, "", "", object.object().shown(), "set", "set otherwise",
          by_hand("Docker cannot change it, so give it a new name"), "", false});

@@ -97,6 +97,7 @@ std::string shown_value(const ServiceSpec& spec, const Difference& difference, S
   if (difference.setting == "deploy.mode") return size_words(spec) + (spec.is_job() ? " as a job" : "");
   if (difference.setting == "deploy.replicas") return std::to_string(spec.count());
   if (difference.setting == "ports") return words_of_ports(spec);
+  const char* absent = own.is_object() && other.is_object() ? "the default" : "none";
   if (other.is_object())
     for (const auto& member : other.items())
       if (at(own, SpecPath{member.key()}) == member.value()) own.erase(member.key());
@@ -104,7 +105,15 @@ std::string shown_value(const ServiceSpec& spec, const Difference& difference, S
   set_at(alone, difference.path, std::move(own));
   const yaml::YamlValue keys = live::stack_form_of(std::move(alone)).keys;
   const yaml::YamlValue* value = live::value_below(keys, difference.setting);
-  return value == nullptr ? "none" : words_of_value(*value);
+  return value == nullptr ? absent : words_of_value(*value);
+}
+
+/// Returns true if `after` lacks a value that `before` has, at any depth.
+bool lacks_part_of(const Spec& before, const Spec& after) {
+  if (!before.is_object() || after.is_null()) return after.is_null() && !before.is_null();
+  for (const auto& member : before.items())
+    if (lacks_part_of(member.value(), at(after, SpecPath{member.key()}))) return true;
+  return false;
 }
 
 class SettingDescriber {
@@ -134,14 +143,29 @@ class SettingDescriber {
  private:
   bool has_unset_variable(const Difference& difference, const Spec& after) const {
     const std::string text = difference.setting == "image" ? *requested_.image : text_of_spec(after);
-    const auto is_lacking = [&](const auto& each) {
-      return at(after, each.first.first == "secret" ? "SecretName" : "ConfigName") == each.first.second;
+    const auto names = [&](const ObjectKey& object) {
+      return at(after, object.first == "secret" ? "SecretName" : "ConfigName") == object.second;
+    };
+    const auto is_lacking = [&](const auto& each) { return names(each.first); };
+    const auto has_open_content = [&](const auto& each) {
+      return names(each.first) && each.second.find(kUnsetValue) != std::string::npos;
     };
     const auto has_default = [&](const DefaultedSetting& each) {
       return each.key == requested_.key() && live::settings_overlap(each.setting, difference.setting);
     };
     return text.find(kUnsetValue) != std::string::npos || std::ranges::any_of(stack_.lacking_variables, is_lacking) ||
-           std::ranges::any_of(stack_.defaulted, has_default);
+           std::ranges::any_of(stack_.contents, has_open_content) ||
+           std::ranges::any_of(stack_.defaulted, has_default) || is_name_without_value(difference.setting);
+  }
+
+  /// Such a name takes its value from the shell.
+  bool is_name_without_value(const std::string& setting) const {
+    if (!setting.starts_with("environment.")) return false;
+    const std::string name = setting.substr(setting.find('.') + 1);
+    const auto in_files = stack_.unset_names.find(requested_.key());
+    const Spec& entries = list_at(*requested_.json, "TaskTemplate/ContainerSpec/Env");
+    return std::count(entries.begin(), entries.end(), name) > 0 ||
+           (in_files != stack_.unset_names.end() && in_files->second.contains(name));
   }
 
   void add_value(const Difference& difference, const std::string& what, const Spec& before, const Spec& after,
@@ -152,6 +176,7 @@ class SettingDescriber {
     if (is_snapshot_ && differs_only_in_masks(before, after, part)) return found.masked.push_back(what);
     drift::Difference& own =
         found.differences.emplace_back(drift::Difference{drift::Kind::service, "", running_.name, what});
+    found.omits_a_value = found.omits_a_value || lacks_part_of(before, after);
     own.setting = difference.setting;
     own.shows_values = shown == Shown::values;
     if (own.shows_values || !after.is_null())

@@ -13,6 +13,7 @@ struct SettingDrift {
   /// Both lists have the settings as Difference::what names them.
   std::vector<std::string> masked;  // The snapshot hides a value of these.
   std::vector<std::string> unset;   // These have a variable that is not set.
+  bool omits_a_value = false;       // A deploy would remove something that the running service has.
 };
 
 SettingDrift find_setting_drift(const RequestedStack& stack, const RequestedService& requested,

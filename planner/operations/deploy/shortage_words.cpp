@@ -101,6 +101,8 @@ Nodes awaited_nodes(const live::TaskNeeds& needs, const Shortage& shortage) {
   std::int64_t room = shortage.room();
   for (const NodeRoom& each : shortage.nodes) {
     if (each.room.limit != Filter::ready) continue;
+    // Such a manager is drained on purpose.
+    if (each.node->manager && each.node->availability == "drain" && !limited_nodes(shortage).empty()) continue;
     Node back = *each.node;
     back.state = "ready";
     back.availability = "active";
@@ -153,11 +155,18 @@ bool Shortage::is_short() const {
 
 Problem problem_of(const Check& check, const ServiceChange& change, const live::TaskNeeds& needs,
                    const Shortage& shortage) {
-  Reason reason{fmt::format("No node that takes tasks meets the constraints of {}.", change.name()),
+  std::vector<std::string> constraints;
+  for (const auto& constraint : change.target.constraints) constraints.push_back(*constraint);
+  Reason reason{fmt::format("No node that takes tasks meets the constraints of {}: {}.", change.name(),
+                            fmt::join(constraints, ", ")),
                 "Correct the placement constraints."};
+  const std::vector<NodeRoom> limited = limited_nodes(shortage);
   if (const Nodes idle = awaited_nodes(needs, shortage); !idle.empty()) {
     reason = reason_of_idle_nodes(check, change, shortage, idle);
-  } else if (const std::vector<NodeRoom> limited = limited_nodes(shortage); !limited.empty()) {
+    if (!limited.empty())
+      reason.cause +=
+          fmt::format(" On the other nodes, {}.", reason_of(limited.front().room.limit, change, needs, limited).cause);
+  } else if (!limited.empty()) {
     reason = reason_of(limited.front().room.limit, change, needs, limited);
     reason.cause = fmt::format("{}: {}.", who_lacks_room(change, shortage, limited), reason.cause);
     if (shortage.is_beside_old_tasks)

@@ -35,8 +35,13 @@ std::vector<std::string> lines_in(const std::string& text) {
 }
 
 /// A short value such as 1 or true would mask much of any log, so it counts only as a password.
-void add_values(const model::Service& service, std::vector<std::string>& known) {
+void add_values(const ServiceSpec& service, const RequestedStack& stack, std::vector<std::string>& known) {
   constexpr std::size_t kShortestValue = 6;
+  for (const char* keys : {"Env", "Command", "Args", "Healthcheck/Test"})
+    for (const Spec& word : list_at(at(*service.json, "TaskTemplate/ContainerSpec"), keys))
+      for (const std::string& value : stack.values)
+        if (value.size() >= kShortestValue && text_at(word, "").find(value) != std::string::npos)
+          std::ranges::move(lines_in(value), std::back_inserter(known));
   for (const model::Pair& variable : service.env) {
     const std::string& value = *variable.value;
     if (value.size() >= kShortestValue || docker::may_name_password(*variable.name))
@@ -51,8 +56,8 @@ void add_values(const model::Service& service, std::vector<std::string>& known) 
 std::vector<std::string> masked_log(std::string_view answer, const RequestedStack& stack,
                                     const ServiceChange& service) {
   std::vector<std::string> known;
-  add_values(service.target, known);
-  if (service.running != nullptr) add_values(*service.running, known);
+  add_values(service.target, stack, known);
+  if (service.running != nullptr) add_values(*service.running, stack, known);
   for (const Object& object : stack.objects)
     if (object.kind == "secret")
       std::ranges::move(lines_in(text::from_base64(text_at(*object.json, "Data"))), std::back_inserter(known));

@@ -269,7 +269,9 @@ void Watch::add_verdict(const Look& look, const Verdict& verdict, Progress& prog
   progress.health = std::max(progress.health, verdict.health);
   const bool is_news =
       look.change.action != Action::none || verdict.health != Health::ready || !look.history.told.empty();
-  const std::string words = verdict.why.empty() ? "it is running" : verdict.why;
+  const std::string words = !verdict.why.empty()   ? verdict.why
+                            : look.change.is_off() ? "it is stopped"
+                                                   : "it is running";
   if (is_news && verdict.health != Health::failed && std::exchange(look.history.told, words) != words)
     progress.news.push_back(name + ": " + words);
   if (verdict.health <= Health::watched) {

@@ -15,15 +15,13 @@
 namespace planner::rules {
 namespace {
 
-using DumpedNodes = std::vector<const live::Node*>;
-
 constexpr std::int64_t kTogether = 600;  // The unit is seconds. A long heartbeat lets nodes go down minutes apart.
 
 bool is_marked_down(const live::Node* node) { return node->state == "down" || node->state == "disconnected"; }
 
 /// Returns true if two or more nodes went down at about the latest time, as far as the dump has times. Other nodes may
 /// have been down for long.
-bool went_down_together(const DumpedNodes& nodes) {
+bool went_down_together(const live::Nodes& nodes) {
   std::int64_t last = 0;
   for (const live::Node* node : nodes) last = std::max(last, node->changed);
   const auto is_recent = [&](const live::Node* node) {
@@ -32,7 +30,7 @@ bool went_down_together(const DumpedNodes& nodes) {
   return std::ranges::count_if(nodes, is_recent) > 1;
 }
 
-std::string cause_in_words(const DumpedNodes& down, const DumpedNodes& managers, bool with_managers) {
+std::string cause_in_words(const live::Nodes& down, const live::Nodes& managers, bool with_managers) {
   std::vector<std::string> names;
   for (const live::Node* node : down) names.push_back(live::name_of(*node));
   std::ranges::sort(names);
@@ -48,7 +46,7 @@ std::string cause_in_words(const DumpedNodes& down, const DumpedNodes& managers,
 }
 
 /// Several managers that have a quorum reach each other, so their addresses are unlikely to have changed.
-std::vector<std::string> steps_in_words(const DumpedNodes& managers, const live::Swarm& dump) {
+std::vector<std::string> steps_in_words(const live::Nodes& managers, const live::Swarm& dump) {
   const bool several = managers.size() > 1;
   const std::string route = "check the route, the VPN and the firewall for port 2377/tcp";
   const std::string address = fmt::format(
@@ -68,8 +66,8 @@ std::string fix_in_words(const std::vector<std::string>& steps) {
 }  // namespace
 
 std::optional<DownTogether> down_together(const live::Swarm& dump) {
-  DumpedNodes managers;
-  DumpedNodes workers;
+  live::Nodes managers;
+  live::Nodes workers;
   for (const live::Node& node : dump.nodes) {
     if (node.manager && !live::is_replaced(node)) managers.push_back(&node);
     if (!node.manager && !live::awaits_promotion(node)) workers.push_back(&node);
@@ -79,7 +77,7 @@ std::optional<DownTogether> down_together(const live::Swarm& dump) {
   if (2 * votes <= std::ssize(managers) || !std::ranges::all_of(workers, is_marked_down)) return std::nullopt;
   const bool with_managers = std::ranges::all_of(managers, is_marked_down);
   if (!with_managers && !went_down_together(workers)) return std::nullopt;
-  DumpedNodes down = workers;
+  live::Nodes down = workers;
   if (with_managers) down.insert(down.end(), managers.begin(), managers.end());
   const std::vector<std::string> steps = steps_in_words(managers, dump);
   return DownTogether{with_managers, cause_in_words(down, managers, with_managers), fix_in_words(steps), steps};

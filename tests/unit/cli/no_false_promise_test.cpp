@@ -55,7 +55,7 @@ TEST_CASE("an imported spec has the nodes and the numbers of its dump, and drift
   REQUIRE_FALSE(drift["differences"].empty());
   for (const auto& each : drift["differences"]) {
     CAPTURE(each.dump());
-    CHECK((each["kind"] == "service" && each["by_hand"] == true));
+    CHECK(((each["kind"] == "service" || each["what"] == "network shop_default") && each["by_hand"] == true));
     CHECK((each["what"] != "image" && each["what"] != "replicas" && each["what"] != "ports"));
   }
 }

@@ -232,7 +232,7 @@ TEST_CASE("swap settings of a service are named where they get lost") {
           {{"Spec",
             {{"Labels", {{"com.docker.stack.namespace", "shop"}}},
              {"TaskTemplate", {{"Resources", {{"SwapBytes", 0}}}}}}}});
-  CHECK(has(run({"import", "-"}, dump.dump()).out, "the swap limit or swappiness of web"));
+  CHECK(has(run({"import", "-"}, dump.dump()).out, "Not imported: TaskTemplate.Resources.SwapBytes"));
   CHECK(has(run({"stack", "-", "--from-live", "shop"}, dump.dump()).out, "SwapBytes"));
 }
 

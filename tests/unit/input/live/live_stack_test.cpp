@@ -51,21 +51,15 @@ TEST_CASE("a stack is written back") {
 services:
   api:
     image: api:1
-    command:
-      - sh
-      - "-c"
-      - "echo $$HOME"
     environment:
       - "PRICE=5$$"
       - "PASSWORD=${API_PASSWORD:?}"
-    stop_grace_period: "90s"
-    healthcheck:
-      test:
-        - CMD
-        - "true"
-      interval: "1500ms"
-    extra_hosts:
-      - db:10.0.0.9
+    secrets:
+      - source: shop_key
+        target: key
+        uid: "0"
+        gid: "0"
+        mode: 292
     volumes:
       - type: volume
         source: data
@@ -73,12 +67,18 @@ services:
       - type: volume
         source: old
         target: /o
-    secrets:
-      - source: shop_key
-        target: key
-        uid: "0"
-        gid: "0"
-        mode: 292
+    command:
+      - sh
+      - "-c"
+      - "echo $$HOME"
+    extra_hosts:
+      - db:10.0.0.9
+    healthcheck:
+      test:
+        - CMD
+        - "true"
+      interval: "1500ms"
+    stop_grace_period: "90s"
     networks:
       default:
         aliases:
@@ -92,27 +92,26 @@ services:
     deploy:
       mode: replicated
       replicas: 3
-      labels:
-        - "tier=front"
+      resources:
+        limits:
+          memory: "100MiB"
+        reservations:
+          cpus: "0.25"
+      restart_policy:
+        condition: any
+        delay: "5s"
       placement:
         constraints:
           - "node.role==worker"
         preferences:
           - spread: node.labels.zone
         max_replicas_per_node: 2
-      resources:
-        limits:
-          memory: "104857600B"
-        reservations:
-          cpus: "0.25"
-      restart_policy:
-        condition: any
-        delay: "5s"
-        max_attempts: 0
       update_config:
         parallelism: 2
         max_failure_ratio: 0.1
         order: start-first
+      labels:
+        - "tier=front"
 networks:
   default:
     driver: overlay
@@ -135,7 +134,7 @@ secrets:
   CHECK(head.find("Set these variables before the deploy, since the snapshot has no values: API_PASSWORD\n") !=
         std::string::npos);
   CHECK(head.find("# - The contents of secrets and configs") != std::string::npos);
-  CHECK(head.find("# - api: options of DNS") != std::string::npos);
+  CHECK(head.find("# - api: TaskTemplate.ContainerSpec.DNSConfig.Options, which a deploy") != std::string::npos);
   CHECK(head.find("Privileges") == std::string::npos);
   for (const text::Finding& finding : judge_file({"stack.yml", written.content}))
     CHECK_MESSAGE(finding.severity != text::Severity::error, finding.message);

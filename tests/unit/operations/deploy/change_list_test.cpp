@@ -24,7 +24,8 @@ TEST_CASE_FIXTURE(DeployCase, "the list names what differs in each service") {
         "shop\n"
         "    db       unchanged; postgres:17 has a new build, which `swarmplan deploy shop_db` deploys\n"
         "  + mailer   new\n"
-        "  ~ web      image: registry.example/web:3 -> registry.example/web:4; variables DB_HOST, SMTP_PASSWORD; "
+        "  ~ web      image: registry.example/web:3 -> registry.example/web:4; variable DB_HOST; "
+        "new variable SMTP_PASSWORD; "
         "secret api_key\n"
         "  ~ worker   replicas: 4 -> 2 (no restart)\n"
         "    1 other service is unchanged.\n");
@@ -37,8 +38,13 @@ TEST_CASE_FIXTURE(DeployCase, "the JSON has each service with its action, and ea
   const Changes& changes = plan();
   const Body json = Body::parse(json_of_deploy("refused", changes, changes.refusals));
   CHECK(json["result"] == "refused");
-  CHECK(json["services"][1] == Body::parse(R"({"stack": "shop", "name": "shop_web", "action": "update",
-                                               "restarts": true, "settings": ["image", "environment.DB_HOST"]})"));
+  Body changed = json["services"][1];
+  CHECK(changed["old_image"].get<std::string>().starts_with("web:1@sha256:"));
+  CHECK(changed["new_image"].get<std::string>().starts_with("web:2@sha256:"));
+  changed.erase("old_image");
+  changed.erase("new_image");
+  CHECK(changed == Body::parse(R"({"stack": "shop", "name": "shop_web", "action": "update", "restarts": true,
+      "settings": ["image", "environment.DB_HOST"], "added": ["environment.DB_HOST"], "removed": []})"));
   REQUIRE(json["problems"].size() == 1);
   CHECK(json["problems"][0]["service"] == "shop_db");
   CHECK(json["problems"][0]["allow"] == "data:shop_db");

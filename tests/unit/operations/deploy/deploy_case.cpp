@@ -192,7 +192,7 @@ const Changes& DeployCase::plan() {
   lookups = anonymous_lookups(request, swarm);
   for (auto& [lookup, answer] : lookups) answer = answer_to(lookup);
   request.logins.clear();
-  for (const std::string& image : images_for_logins(request, lookups)) add_login(request, image, login);
+  for (const std::string& image : images_for_logins(request, swarm, lookups)) add_login(request, image, login);
   for (const auto& [lookup, unanswered] : lookups_with_logins(request, swarm, lookups))
     lookups[lookup] = answer_to(lookup);
   changes_ = plan_deploy(request, swarm, lookups);

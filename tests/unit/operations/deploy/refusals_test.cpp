@@ -90,7 +90,7 @@ TEST_CASE_FIXTURE(DeployCase, "a service of the same name outside the stack is n
 
 TEST_CASE_FIXTURE(DeployCase, "a service needs a node that meets its constraints") {
   ask({web().on("gone")});
-  CHECK(refusals() == Has{"No node meets the constraints of shop_web"});
+  CHECK(refusals() == Has{"No node that takes tasks meets the constraints of shop_web"});
   ask({web().where("node.labels.edge == true")});
   CHECK(refusals() == Has{"docker node update --label-add edge=true NODE"});
   node("n2")["Spec"]["Labels"]["edge"] = "true";
@@ -112,14 +112,17 @@ TEST_CASE_FIXTURE(DeployCase, "a service that needs a task is refused while its 
   CHECK(notes() == Has{"docker service update --force --detach shop_web"});
 }
 
-TEST_CASE_FIXTURE(DeployCase, "an unchanged service may stay on a paused node, but is refused if it waits for one") {
+TEST_CASE_FIXTURE(DeployCase,
+                  "an unchanged service may stay on a paused node, and is not confirmed if it waits for one") {
   start(web().on("n1"));
   ask({web().on("n1")});
   node("n1")["Spec"]["Availability"] = "pause";
   CHECK(refusals() == "");
   end_tasks("shop_web", "failed");
   add_task("shop_web", "pending", "");
-  CHECK(way_out() == "down:shop_web");
+  CHECK(refusals() == "");
+  REQUIRE(plan().unconfirmed.size() == 1);
+  CHECK(plan().unconfirmed.front().allow == std::vector<std::string>{"down:shop_web"});
 }
 
 TEST_CASE_FIXTURE(DeployCase, "a limit for each node needs enough nodes") {

@@ -26,6 +26,22 @@ struct Sized : DeployCase {
 
 }  // namespace
 
+TEST_CASE_FIXTURE(Sized, "with start-first, added replicas take the room that the update needs") {
+  const Service with_port = web().port(80, "tcp", "host");
+  start(with_port.replicas(2), {"n1", "n2"});
+  const Service next = with_port.image("web:2").with("UpdateConfig/Order", "start-first");
+  ask({next.replicas(2)});
+  CHECK(refusals() == "");
+  ask({next.replicas(3)});
+  CHECK(refusals() == Has{"a new task has no room beside the old ones"});
+}
+
+TEST_CASE_FIXTURE(Sized, "a drained manager does not hide why the other nodes are too few") {
+  node("n3")["Spec"]["Availability"] = "drain";
+  ask({web().port(80, "tcp", "host").replicas(3)});
+  CHECK(refusals() == Has{"only 2 of the 3 tasks of shop_web: only one task on a node can have the host port 80/tcp"});
+}
+
 TEST_CASE_FIXTURE(Sized, "a release that no node can run is refused, with the reason") {
   start(web());
   std::string reason;

@@ -3,6 +3,7 @@
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <nlohmann/json.hpp>
 
@@ -17,7 +18,7 @@ struct DriftCase : DeployCase {
   /// Returns a line for each difference: what, the value in the Swarm, the planned one, and the fix.
   std::string differences() {
     found = {};
-    add_service_drift(request, {}, read(), {"cluster.toml"}, found);
+    add_service_drift(request, cluster, read(), {"cluster.toml"}, found);
     std::string lines;
     for (const drift::Difference& each : found.differences)
       lines +=
@@ -25,12 +26,15 @@ struct DriftCase : DeployCase {
     return lines;
   }
 
+  model::Cluster cluster;
   drift::Drift found;
 };
 
 }  // namespace
 
 TEST_CASE_FIXTURE(DriftCase, "each setting that differs is named alone, with values only where they are no secret") {
+  cluster.stacks.emplace_back().name = "shop";
+  cluster.stacks.back().files.emplace_back();
   const Service planned =
       web().env("A=1").volume("shop_data", "/d").label("tier", "front").where("node.role == manager");
   const std::pair<Service, std::string> changes[] = {
@@ -60,9 +64,26 @@ TEST_CASE_FIXTURE(DriftCase, "what a snapshot masks or a variable leaves open is
   CHECK(differences() == Has{"environment A|set otherwise"});
   api_version = "";
   CHECK(differences() == "");
-  CHECK(found.not_compared ==
-        Names{"what the snapshot masks or leaves out: environment A of shop_web and command of shop_web",
-              "settings with a variable that is not set: environment B of shop_web"});
+  CHECK(fmt::format("{}", fmt::join(found.not_compared, "; ")) ==
+        "what the snapshot masks or leaves out: environment A of shop_web and command of shop_web; "
+        "settings with a variable that is not set: environment B of shop_web");
+}
+
+TEST_CASE_FIXTURE(DriftCase, "a spec without files gets no deploy that would remove a limit or a part of a setting") {
+  const Service planned = web().container("Healthcheck/Retries", 2);
+  ask({planned});
+  SUBCASE("a limit") { start(planned.task("Resources/Limits/MemoryBytes", 1 << 30)); }
+  SUBCASE("the test of a health check") { start(planned.container("Healthcheck/Test", {"CMD", "true"})); }
+  CHECK(differences() == Has{"would remove the settings that cluster.toml omits"});
+}
+
+TEST_CASE_FIXTURE(DriftCase, "a name without a value, and the config of a snapshot, are not compared") {
+  create(object("config", "shop_page", {{"Data", nullptr}}));
+  start(web().env("PASSWORD=x").config("shop_page", "/page"));
+  ask({web().env("PASSWORD").config("shop_page", "/page")}, {object("config", "shop_page", {{"Data", "eA=="}})});
+  CHECK(differences() == "");
+  CHECK(fmt::format("{}", fmt::join(found.not_compared, "; ")) == Has{"the content of the config shop_page"});
+  CHECK(found.not_compared.back() == Has{"not set: environment PASSWORD of shop_web"});
 }
 
 TEST_CASE_FIXTURE(DriftCase, "no deploy is proposed that would do harm") {

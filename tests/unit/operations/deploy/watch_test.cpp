@@ -120,7 +120,7 @@ TEST_CASE_FIXTURE(Waiting, "ten failures of a replica end the wait, but count an
   fail_nine_times();
   crash("shop_gate");
   CHECK(after(5) == "failed");
-  CHECK(problems() == Has{"docker service logs --tail 50 shop_gate"});
+  CHECK(problems() == Has{"docker service logs --tail 50 task-22"});
   CHECK(progress.working == Names{"shop_web"});
 }
 
