@@ -119,6 +119,10 @@ std::vector<Recording> record_stacks(std::span<const ClientRun> runs,
     const auto misses_socket = [&](const Recording& recording) {
       return !recording.has_connected && recording.outcome.err.find(folder.path()) != std::string::npos;
     };
+    // Such a stack would seem to have no services, and --prune would remove them all.
+    if (std::ranges::any_of(recordings, [](const Recording& each) { return each.outcome.ok() && !each.has_connected; }))
+      throw Error(ExitCode::machine,
+                  "the program docker in PATH has ignored its option -H; put Docker's own client first");
     if (std::ranges::none_of(recordings, misses_socket)) return recordings;
   }
   throw Error(ExitCode::machine,

@@ -156,12 +156,14 @@ class InSwarm(Planted):
         super().setUp()
         self.swarm = self.enterContext(empty_swarm())
         write("relay.py", RELAY)
-        self.swarm.add_program("docker", f"exec {sys.executable} {os.getcwd()}/relay.py")
+        converts = f'case " $* " in *" stack deploy "*) exec {shutil.which("docker")} "$@" ;; esac'
+        self.swarm.add_program("docker", f"{converts}\nexec {sys.executable} {os.getcwd()}/relay.py")
 
     def start(self, name, container, labels=None):
+        of_stack = {"com.docker.stack.namespace": "shop"}
         self.swarm.create_service({
-            "Name": f"shop_{name}", "Labels": {"com.docker.stack.namespace": "shop", **(labels or {})},
-            "TaskTemplate": {"ContainerSpec": {"Image": "web:1", **container}},
+            "Name": f"shop_{name}", "Labels": {**of_stack, **(labels or {})},
+            "TaskTemplate": {"ContainerSpec": {"Image": "web:1", "Labels": of_stack, **container}},
             "Mode": {"Replicated": {"Replicas": 1}}})
 
     def save_snapshot(self, *options):

@@ -65,7 +65,7 @@ TEST_CASE_FIXTURE(DriftCase, "what a snapshot masks or a variable leaves open is
   api_version = "";
   CHECK(differences() == "");
   CHECK(fmt::format("{}", fmt::join(found.not_compared, "; ")) ==
-        "what the snapshot masks or leaves out: environment A of shop_web and command of shop_web; "
+        "what the snapshot masks or leaves out: environment A of shop_web, command of shop_web; "
         "settings with a variable that is not set: environment B of shop_web");
 }
 
