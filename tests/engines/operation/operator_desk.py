@@ -9,6 +9,7 @@ from project import Project
 SUCCESS = "Deployed. All services are running.", "Deployed. All services with enough available nodes are running."
 DEPLOY = "swarmplan", "deploy"
 REFUSAL = "nothing was changed. Fix this first"
+LEFT_DOWN = "all changes are deployed, but not every service runs"  # An unchanged one waits for its node.
 
 
 def listed_services(output):
@@ -115,7 +116,7 @@ class Operator:
         code, output = self.try_deploy(*options)
         if code == 0:
             return output
-        assert REFUSAL in output, "the deploy has failed"
+        assert REFUSAL in output or LEFT_DOWN in output, "the deploy has failed"
         self.refusals += 1
         code, again = self.try_deploy(*options, *self.follow(output))
         assert code == 0, "the deploy does not pass after its advice was followed"
@@ -124,7 +125,7 @@ class Operator:
     def follow(self, output):
         """Makes the first fix of each problem. Returns the options that these name."""
         options, commands = [], []
-        for problem in output.partition(REFUSAL)[2].split("\n- ")[1:]:
+        for problem in output.partition(REFUSAL if REFUSAL in output else LEFT_DOWN)[2].split("\n- ")[1:]:
             if found := re.search(r"--allow down:\S+|Add (--prune)", problem):
                 options += (found[1] or found[0]).split()
             elif found := re.search(r"^    (docker service rm \S+)$", problem, re.MULTILINE):
