@@ -81,7 +81,7 @@ class Connection(StackCase):
 
 class OtherCommands(StackCase):
     def service_drift(self):
-        found = json.loads(lab.run("swarmplan", "drift", "--live", "--format", "json")[1])["differences"]
+        found = json.loads(lab.run("sh", "-c", "swarmplan drift --live --format json 2>/dev/null")[1])["differences"]
         return [each["what"] for each in found if each["kind"] == "service"]
 
     def test_drift_of_a_variable(self):
