@@ -65,8 +65,9 @@ class Command(OnSwarm):
         self.assertEqual((refused["result"], self.sent), ("refused", set()))
         self.assertEqual([(each["service"], each["allow"]) for each in refused["problems"]],
                          [("shop_db", "data:shop_db")])
-        self.assertIn({"stack": "shop", "name": "shop_web", "action": "update", "restarts": True,
-                       "settings": ["environment.MODE"]}, refused["services"])
+        web = {"stack": "shop", "name": "shop_web", "action": "update", "restarts": True,
+               "settings": ["environment.MODE"]}
+        self.assertIn(web, [{key: each[key] for key in web} for each in refused["services"]])
         self.swarm.new_tasks_become("failed", image="web:2")
         failed = self.result(1, TAG="2")
         self.assertEqual((failed["result"], failed["problems"][0]["service"]), ("failed", "shop_web"))

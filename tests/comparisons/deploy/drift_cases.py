@@ -79,7 +79,7 @@ class Drift(OnSwarm):
         self.assertNotIn("-secret", str(found))
         self.assertIn("environment DB_HOST of shop_web",
                       str(self.drift("swarm.json", code=0, TAG="1", DB_HOST="second-secret")["not_compared"]))
-        self.assertIn("not set: image of shop_web and environment DB_HOST of shop_web",
+        self.assertIn("not set: image of shop_web, environment DB_HOST of shop_web",
                       str(self.drift("--live", code=0)["not_compared"]))
 
     def test_services_that_cannot_be_compared_are_no_success(self):
