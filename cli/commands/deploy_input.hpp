@@ -15,8 +15,8 @@ namespace cli {
 
 struct DeployInput {
   planner::deploy::Request request;
-  std::vector<ClientRun> runs = {};        // one for each stack of the request
-  std::vector<SshHost> managers = {};      // those of the spec
+  std::vector<ClientRun> runs = {};    // one for each stack of the request
+  std::vector<SshHost> managers = {};  // those of the spec
 };
 
 /// Throws Error with exit code 2 for invalid arguments or an invalid spec.

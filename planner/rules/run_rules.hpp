@@ -16,8 +16,8 @@ namespace planner::rules {
 /// Inputs lists the inputs to check. Every field is optional. A rule runs only if its kind of input is given: a rule on
 /// dumps, for example, needs a dump. Pass a dump either in `facts` or in `dump`; one that is in both is checked twice.
 struct Inputs {
-  const Facts* facts = nullptr;      // `facts` points to an analysed spec or dump, with its stack and allow comments.
-  const live::Swarm* dump = nullptr;             // `dump` points to a dump that has not been analysed yet.
+  const Facts* facts = nullptr;       // `facts` points to an analysed spec or dump, with its stack and allow comments.
+  const live::Swarm* dump = nullptr;  // `dump` points to a dump that has not been analysed yet.
   const AbsentNodes* absent = nullptr;           // `absent` lists the nodes of a spec that the running Swarm lacks.
   std::span<const FileAndLayout> files = {};     // Each stack file comes with its services and allow comments.
   std::span<const UnusedAllowance> unused = {};  // These allow comments silenced nothing in an earlier run.

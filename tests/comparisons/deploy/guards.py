@@ -11,7 +11,7 @@ import tempfile
 
 import yaml
 
-from deploy_runs import SWARMPLAN, Node, deploy, main, read, run, swarmplan, without_client, write
+from deploy_runs import SWARMPLAN, Node, deploy, main, read, run, swarmplan, write
 from on_swarm import ROWS, SWARM_ID, WEB, ZONES, OnSwarm, database, write_spec, write_stack
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "advice"))

@@ -16,11 +16,11 @@ namespace {
 constexpr double kLongestStep = 30 * 60;
 
 struct Progress {
-  std::int64_t newest = 0;                    // The last task was created at this time.
-  std::int64_t youngest = -1;                 // The youngest task in a table is this many seconds old.
-  int wanted = 0, old = 0;                    // `wanted` tasks should run, and `old` of them run another image.
-  std::set<std::string_view> images;          // The tasks that should run have these images, without digests.
-  const live::Task* waiting = nullptr;        // This task has the new image and no node.
+  std::int64_t newest = 0;              // The last task was created at this time.
+  std::int64_t youngest = -1;           // The youngest task in a table is this many seconds old.
+  int wanted = 0, old = 0;              // `wanted` tasks should run, and `old` of them run another image.
+  std::set<std::string_view> images;    // The tasks that should run have these images, without digests.
+  const live::Task* waiting = nullptr;  // This task has the new image and no node.
 };
 
 std::string_view without_digest(std::string_view image) { return image.substr(0, image.find('@')); }
