@@ -12,7 +12,7 @@ module(cli/process USES console platform)
 module(cli/docker ALONE USES process runbook intake)  # From here on, `docker` names this module, which includes the planner's.
 module(cli/deploying ALONE USES docker deploy)
 module(cli/applying ALONE USES docker apply)
-module(cli/rehearse USES docker pipeline)
+module(cli/rehearse USES deploying pipeline)
 compile_modules(cli)  # the namespaces above are inline in cli, so their names would collide with its own
 module(cli/arguments USES applying lint)
 module(cli/files USES arguments replan)

@@ -36,7 +36,8 @@ void remove_variable(std::vector<std::string>& environment, const std::string& n
 }
 
 Command client_command(const ClientRun& run, const std::string& socket) {
-  std::vector<std::string> words{find_docker(), "-H", "unix://" + socket, "--tls=false"};
+  std::vector<std::string> words{run.program.empty() ? find_docker() : run.program, "-H", "unix://" + socket,
+                                 "--tls=false"};
   if (const std::string config = own_variable("DOCKER_CONFIG"); !config.empty())
     words.insert(words.end(), {"--config", std::filesystem::absolute(config).string()});
   words.insert(words.end(), {"stack", "deploy", "--resolve-image", "never"});

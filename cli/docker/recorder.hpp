@@ -23,6 +23,8 @@ struct ClientRun {
   std::vector<std::string> environment = {};
   /// The client then asks its credential helper once for each service.
   bool with_logins = false;
+  /// This client converts the stack. If it is empty, the one in PATH does.
+  std::string program = {};
 };
 
 struct RecordedRequest {

@@ -29,8 +29,6 @@ constexpr int kFirstNewClient = 23;
 constexpr std::array kVariablesOfClient{
     "DOCKER_HOST=", "DOCKER_CONTEXT=", "DOCKER_CONFIG=", "DOCKER_TLS", "DOCKER_CERT_PATH=", "DOCKER_API_VERSION=",
     "LD_"};
-/// A manager that has just joined, or that is busy, refuses with these words for a while.
-constexpr std::array kPassingRefusals{"no VNI provided", "out of sequence", "deadline exceeded"};
 
 void run_on_manager(RehearsalContext& context, const std::vector<std::string>& arguments) {
   if (std::string refusal; !through_a_manager(context, arguments, kAnswerOfManager, refusal))
@@ -38,22 +36,15 @@ void run_on_manager(RehearsalContext& context, const std::vector<std::string>& a
 }
 
 /// An earlier try may have taken effect although it timed out.
-bool is_done(const HttpRequest& request, const HttpReply& reply) {
-  constexpr int kNotFound = 404, kExists = 409;
-  return reply.ok() || (request.method == "DELETE" && reply.status == kNotFound) ||
-         (request.path == "/services/create" && reply.status == kExists);
-}
-
-Json call_api(const RehearsalContext& context, const HttpRequest& request) {
+void remove_service(const RehearsalContext& context, const std::string& name) {
+  constexpr int kNotFound = 404;
   HttpReply reply;
-  const auto succeeds = [&] {
-    reply = ask_api(first_manager(context), request);
-    return is_done(request, reply);
+  const auto is_removed = [&] {
+    reply = ask_api(first_manager(context), {"/services/" + name, "DELETE"});
+    return reply.ok() || reply.status == kNotFound;
   };
-  if (!wait_until(kAnswerOfManager, succeeds))
-    throw Error(ExitCode::machine,
-                Message("Docker refused {} {}: {}{}", request.method, request.path, reply.failure, Lines{reply.body}));
-  return Json::parse(reply.body, nullptr, false);
+  if (!wait_until(kAnswerOfManager, is_removed))
+    throw Error(ExitCode::machine, Message("Docker could not remove {}: {}{}", name, reply.failure, Lines{reply.body}));
 }
 
 /// Returns only letters and digits, which every program accepts in a password.
@@ -83,81 +74,58 @@ bool has_old_client(const RehearsalContext& context) {
 }
 
 /// The first file comes through standard input, so that relative paths begin in the working directory.
-Command deploy_command(const RehearsalContext& context, const Deployment& deployment) {
-  const bool is_old = has_old_client(context);
-  Command command = docker(context.programs, first_manager(context), {"stack", "deploy", "--resolve-image", "never"},
-                           kAnswerOfManager);
+ClientRun run_of(const Deployment& deployment, bool is_old_client) {
+  ClientRun run{.stack = deployment.stack,
+                .files = {"-"},
+                .directory = deployment.folder,
+                .environment = {"DOCKER_CONFIG=/run/rehearsal/config"}};
   for (std::size_t i = 0; i < deployment.files.size(); ++i) {
     const planner::drills::DeployedFile& file = deployment.files[i];
-    const std::string path = fmt::format("{}/stack-{}.yml", kHome, i);
-    std::ofstream(path) << (is_old && !file.for_old_client.empty() ? file.for_old_client : file.text);
-    command.argv.insert(command.argv.end(), {"-c", i == 0 ? "-" : path});
-    if (i == 0) command.input_file = path;
+    const std::string& text = is_old_client && !file.for_old_client.empty() ? file.for_old_client : file.text;
+    if (i == 0)
+      run.input = text;
+    else
+      std::ofstream(run.files.emplace_back(fmt::format("{}/stack-{}.yml", kHome, i))) << text;
   }
-  command.argv.push_back(deployment.stack);
-  command.directory = deployment.folder;
-  command.environment = {"DOCKER_CONFIG=/run/rehearsal/config"};
   for (const std::string& variable : deployment.environment)
     if (std::ranges::none_of(kVariablesOfClient, [&](const char* start) { return variable.starts_with(start); }))
-      command.environment.push_back(variable);
-  return command;
+      run.environment.push_back(variable);
+  return run;
 }
 
-/// Returns Docker's error if it refuses the stack, or an empty string on success.
-std::string deploy(const RehearsalContext& context, const Deployment& deployment) {
-  const Command command = deploy_command(context, deployment);
-  Outcome outcome;
-  const bool has_decided = wait_until(kAnswerOfManager, [&] {
-    outcome = run_program(command);
-    const auto says = [&](const char* words) { return outcome.err.find(words) != std::string::npos; };
-    return outcome.ok() || (!outcome.timed_out && std::ranges::none_of(kPassingRefusals, says));
-  });
-  if (!has_decided) expect_success(outcome, "docker stack deploy");
-  return outcome.ok() ? ""
-                      : fmt::format("docker stack deploy refused the stack {}.\n{}", deployment.stack, outcome.err);
-}
-
-/// A stack may need a network of another, so one that is refused is tried again after the others.
-std::string deploy_all(const RehearsalContext& context) {
-  std::vector<Deployment> left = context.plan.application->deployments;
-  if (has_old_client(context) &&
-      std::ranges::any_of(left, [](const Deployment& each) { return each.files.size() > 1; }))
+std::vector<ConvertedStack> convert_all(const RehearsalContext& context) {
+  const std::vector<Deployment>& deployments = context.plan.application->deployments;
+  const bool is_old_client = has_old_client(context);
+  if (is_old_client && std::ranges::any_of(deployments, [](const Deployment& each) { return each.files.size() > 1; }))
     context.speaker.note(
         "This old client of Docker appends the command of a later stack file to that of an earlier one. The report, "
         "like newer clients, replaces it; --engine DIR rehearses with another release.");
-  std::string refusal;
-  const auto is_deployed = [&](const Deployment& each) { return (refusal = deploy(context, each)).empty(); };
-  while (!left.empty())
-    if (std::erase_if(left, is_deployed) == 0) return refusal;
-  return "";
-}
-
-std::vector<Json> take_services(const RehearsalContext& context) {
-  std::vector<Json> specs;
-  for (const Json& service : call_api(context, {"/services"})) {
-    specs.push_back(service.at("Spec"));
-    call_api(context, {"/services/" + service.at("ID").get<std::string>(), "DELETE"});
-  }
-  std::ranges::sort(specs, {}, [](const Json& spec) { return spec.value("Name", ""); });
-  if (!wait_until(kAnswerOfManager, [&] { return call_api(context, {"/tasks"}).empty(); }))
-    throw Error(ExitCode::machine, "the tasks of the first deploy are not removed");
-  return specs;
+  std::vector<ConvertedStack> stacks;
+  for (const Deployment& each : deployments) stacks.push_back(convert_stack(context, run_of(each, is_old_client)));
+  return stacks;
 }
 
 /// Encryption needs IPsec in the kernel, and changes nothing that a drill shows.
-void remove_encryption(const RehearsalContext& context, std::vector<Json>& specs) {
-  for (Json network : call_api(context, {"/networks"})) {
-    if (!network["Options"].is_object() || network["Options"].erase("encrypted") == 0) continue;
-    const std::string id = network.at("Id");
-    network["Options"].erase("com.docker.network.driver.overlay.vxlanid_list");
-    network.erase("ConfigFrom");
-    call_api(context, {"/networks/" + id, "DELETE"});
-    const Json created = call_api(context, {"/networks/create", "POST", network.dump()});
-    for (Json& spec : specs)
-      for (Json& attachment : spec["TaskTemplate"]["Networks"])
-        if (attachment["Target"] == id) attachment["Target"] = created.at("Id");
-    context.speaker.note(fmt::format("The network {} was not encrypted.", network.value("Name", "")));
-  }
+void remove_encryption(const RehearsalContext& context, planner::deploy::Recorded& recorded) {
+  Json network = Json::parse(recorded.body);
+  if (!network["Options"].is_object() || network["Options"].erase("encrypted") == 0) return;
+  recorded.body = network.dump();
+  context.speaker.note(fmt::format("The network {} was not encrypted.", network.value("Name", "")));
+}
+
+void isolate(const RehearsalContext& context, DeployedApplication& deployed) {
+  std::vector<planner::deploy::Recorded*> services;
+  std::vector<Json> specs;
+  for (ConvertedStack& stack : deployed.stacks)
+    for (planner::deploy::Recorded& object : stack.objects) {
+      if (object.kind == "network") remove_encryption(context, object);
+      if (object.kind == "service") specs.push_back(Json::parse(services.emplace_back(&object)->body));
+    }
+  planner::drills::SpecChanger changer(*context.plan.application, this_machine().cpus, context.programs.folders);
+  changer.change(specs);
+  for (std::size_t i = 0; i < specs.size(); ++i) services[i]->body = specs[i].dump();
+  deployed.paths = changer.paths();
+  for (const std::string& note : changer.notes()) context.speaker.note(note);
 }
 
 void note_copies(const RehearsalContext& context) {
@@ -173,9 +141,13 @@ void note_copies(const RehearsalContext& context) {
                                      planner::text::enumerate(absent)));
 }
 
-void create_services(RehearsalContext& context, const DeployedApplication& deployed) {
+std::string create_services(RehearsalContext& context, const DeployedApplication& deployed) {
   for (Engine& engine : context.engines) provide_paths(engine, context.programs, deployed.paths);
-  for (const auto& [name, spec] : deployed.services) call_api(context, {"/services/create", "POST", spec});
+  return send_stacks(context, deployed.stacks);
+}
+
+void expect_sent(const std::string& refusal) {
+  if (!refusal.empty()) throw Error(ExitCode::machine, Message("{}", Lines{refusal}));
 }
 
 /// `list` is a command of docker that begins with the kind of object, and prints ids.
@@ -202,24 +174,12 @@ DeployedApplication deploy_application(RehearsalContext& context) {
     for (const std::string& label : engine.assumed_labels)
       run_on_manager(context, {"node", "update", "--label-add", label, engine.name});
   create_externals(context);
-  std::vector<std::string> active;
-  for (const Json& node : call_api(context, {"/nodes"}))
-    if (node["Spec"]["Availability"] == "active") active.push_back(node.at("ID"));
-  for (const std::string& node : active) run_on_manager(context, {"node", "update", "--availability", "pause", node});
-  DeployedApplication deployed{deploy_all(context)};
-  if (!deployed.refusal.empty()) return deployed;
-
-  std::vector<Json> specs = take_services(context);
-  remove_encryption(context, specs);
-  planner::drills::SpecChanger changer(*context.plan.application, this_machine().cpus, context.programs.folders);
-  changer.change(specs);
-  deployed.paths = changer.paths();
-  for (const Json& spec : specs) deployed.services.emplace(spec.at("Name"), spec.dump());
-  for (const std::string& note : changer.notes()) context.speaker.note(note);
+  DeployedApplication deployed{"", convert_all(context)};
+  for (const ConvertedStack& stack : deployed.stacks)
+    if (!stack.refusal.empty()) return {stack.refusal};
+  isolate(context, deployed);
   note_copies(context);
-
-  for (const std::string& node : active) run_on_manager(context, {"node", "update", "--availability", "active", node});
-  create_services(context, deployed);
+  deployed.refusal = create_services(context, deployed);
   return deployed;
 }
 
@@ -227,23 +187,21 @@ void scale_service(RehearsalContext& context, const std::string& name, int repli
   run_on_manager(context, {"service", "scale", "--detach", fmt::format("{}={}", name, replicas)});
 }
 
-int replicas_of(const DeployedApplication& deployed, const std::string& name) {
-  return Json::parse(deployed.services.at(name)).value(Json::json_pointer("/Mode/Replicated/Replicas"), 0);
-}
-
-void recreate_service(RehearsalContext& context, const DeployedApplication& deployed, const std::string& name) {
-  call_api(context, {"/services/" + name, "DELETE"});
-  call_api(context, {"/services/create", "POST", deployed.services.at(name)});
+void recreate_services(RehearsalContext& context, const DeployedApplication& deployed,
+                       const std::vector<std::string>& names) {
+  for (const std::string& name : names) remove_service(context, name);
+  expect_sent(send_stacks(context, deployed.stacks));
 }
 
 void deploy_again(RehearsalContext& context, const DeployedApplication& deployed) {
-  for (const auto& [name, spec] : deployed.services) call_api(context, {"/services/" + name, "DELETE"});
+  const planner::live::Swarm swarm = await_tasks(context);
+  for (const planner::live::RunningService& service : swarm.services) remove_service(context, service.name);
   for (const Engine& engine : context.engines) {
     remove_all_listed(context, engine, {"container", "ls", "--all", "--quiet"});
     remove_all_listed(context, engine, {"volume", "ls", "--quiet"});
   }
   for (Engine& engine : context.engines) remove_provided_paths(engine);
-  create_services(context, deployed);
+  expect_sent(create_services(context, deployed));
 }
 
 }  // namespace rehearse

@@ -1,13 +1,11 @@
 #pragma once
 // This file deploys the user's stack files in a rehearsal, which is a test Swarm of real Docker engines on this
-// machine. First `docker stack deploy` reads the files while no node accepts tasks. Then each service is created again
-// from the ServiceSpec that Docker made, with the changes that isolate it from the real machine. `context` holds the
-// test Swarm's configuration and its Docker engines, one for each node.
-#include <map>
+// machine. Docker's client converts them, and the services get the changes that isolate them from the real machine.
+// `context` holds the test Swarm's configuration and its Docker engines, one for each node.
 #include <string>
 #include <vector>
 
-#include "cli/rehearse/rehearsal_context.hpp"
+#include "cli/rehearse/stack_deploy.hpp"
 #include "planner/commands/drills/service_spec.hpp"
 
 namespace cli {
@@ -17,8 +15,7 @@ struct DeployedApplication {
   /// `refusal` explains why Docker refused a stack, in one sentence followed by Docker's output. The text is empty on
   /// success.
   std::string refusal;
-  /// `services` maps the name of each service to its ServiceSpec, as JSON of the Engine API.
-  std::map<std::string, std::string> services = {};
+  std::vector<ConvertedStack> stacks = {};
   /// The mounts of the services need these paths on every node.
   std::vector<planner::drills::NodePath> paths = {};
 };
@@ -30,11 +27,9 @@ DeployedApplication deploy_application(RehearsalContext& context);
 /// Sets the number of replicas without waiting for the tasks. Throws Error.
 void scale_service(RehearsalContext& context, const std::string& name, int replicas);
 
-/// Returns the number of replicas with which the service was deployed, or 0 for a global service or a job.
-int replicas_of(const DeployedApplication& deployed, const std::string& name);
-
-/// Removes a service and creates it again, without waiting for its tasks. Throws Error.
-void recreate_service(RehearsalContext& context, const DeployedApplication& deployed, const std::string& name);
+/// Removes these services and creates them again, without waiting for their tasks. Throws Error.
+void recreate_services(RehearsalContext& context, const DeployedApplication& deployed,
+                       const std::vector<std::string>& names);
 
 /// Removes all services with all their data and creates them again, without waiting for the tasks. Throws Error.
 void deploy_again(RehearsalContext& context, const DeployedApplication& deployed);

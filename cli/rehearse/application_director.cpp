@@ -15,6 +15,8 @@
 #include "cli/rehearse/machine_root.hpp"
 #include "cli/rehearse/timed_changes.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/commands/drills/drill_choice.hpp"
+#include "planner/commands/drills/rehearsed_tasks.hpp"
 
 namespace cli {
 inline namespace rehearse {
@@ -41,8 +43,7 @@ void start_nodes(RehearsalContext& context, const ApplicationFiles& files) {
 void note_what_is_not_tried(const RehearsalContext& context, const ApplicationClients& clients,
                             const ApplicationWatch& watch) {
   std::vector<std::string> idle;
-  for (const std::size_t service : watch.tasks.without_task())
-    idle.push_back(context.plan.application->services[service].name);
+  for (const std::size_t service : watch.without_task) idle.push_back(context.plan.application->services[service].name);
   if (!idle.empty())
     context.speaker.note(fmt::format("No task of {} ran when the drills began.", planner::text::join(idle, " or ")));
   std::vector<std::string> optional;
@@ -108,10 +109,11 @@ class DrillOrder {
 
   std::optional<std::size_t> next(std::size_t drills_run) {
     if (!context_.plan.application->chooses_drills) return drills_run;
-    const planner::drills::TaskCensus census = wait_for_census(context_);
-    const std::optional<std::size_t> chosen = planner::drills::next_drill(context_.plan, census, unhit_);
+    const planner::live::Swarm swarm = await_tasks(context_);
+    const std::optional<std::size_t> chosen = planner::drills::next_drill(context_.plan, swarm, unhit_);
     if (!chosen) return std::nullopt;
-    for (const std::size_t service : services_on(census, context_.plan.drills[*chosen].down)) unhit_.erase(service);
+    for (const std::size_t service : services_on(context_.plan, swarm, context_.plan.drills[*chosen].down))
+      unhit_.erase(service);
     context_.speaker.chosen(*chosen);
     return chosen;
   }
@@ -132,16 +134,18 @@ class DrillOrder {
 /// Rebalances the tasks, because the report's guarantees assume that they are spread. Swarm places new tasks evenly,
 /// but moves none back to a node that has returned. Returns false if an unbalanced service has data, which scaling
 /// could break.
-bool spread_tasks_again(RunningApplication& running, const planner::drills::TaskCensus& at_first) {
+bool spread_tasks_again(RunningApplication& running, const planner::live::Swarm& at_first) {
   RehearsalContext& context = running.context;
-  for (const std::size_t index : planner::drills::bunched_services(context.plan, at_first, wait_for_census(context))) {
+  for (const std::size_t index : planner::drills::bunched_services(context.plan, at_first, await_tasks(context))) {
     const planner::drills::ApplicationService& service = context.plan.application->services[index];
-    const int replicas = replicas_of(running.deployed, service.deployed);
+    const planner::live::RunningService* first = at_first.find_service(service.deployed);
+    const int replicas = first == nullptr || first->is_global() || first->is_job() ? 0 : first->count();
     if (replicas < 2) continue;
     if (service.may_hold_writes) return false;
     context.speaker.doing(fmt::format("spreading the tasks of {} again", service.name));
     scale_service(context, service.deployed, 1);
-    wait_until(kAnswerOfManager, [&] { return tasks_on(wait_for_census(context), index, all_on(context)) <= 1; });
+    wait_until(kAnswerOfManager,
+               [&] { return tasks_on(context.plan, await_tasks(context), index, all_on(context)) <= 1; });
     scale_service(context, service.deployed, replicas);
   }
   return true;
@@ -149,8 +153,7 @@ bool spread_tasks_again(RunningApplication& running, const planner::drills::Task
 
 /// Each drill begins with a working application, and with fresh writes that could be lost. If the application does not
 /// work, reports why and returns false.
-bool prepare_next_drill(RunningApplication& running, const planner::drills::TaskCensus& at_first,
-                        std::size_t drills_run) {
+bool prepare_next_drill(RunningApplication& running, const planner::live::Swarm& at_first, std::size_t drills_run) {
   RehearsalContext& context = running.context;
   if (running.works && spread_tasks_again(running, at_first)) {
     running.clients.start(all_on(context));
@@ -173,7 +176,7 @@ bool prepare_next_drill(RunningApplication& running, const planner::drills::Task
 void run_drills(RunningApplication running) {
   RehearsalContext& context = running.context;
   DrillOrder order(context);
-  const planner::drills::TaskCensus at_first = wait_for_census(context);
+  const planner::live::Swarm at_first = await_tasks(context);
   for (std::size_t done = 0; !order.is_done(done); ++done) {
     if (done > 0 && !prepare_next_drill(running, at_first, done)) break;
     const std::optional<std::size_t> next = order.next(done);

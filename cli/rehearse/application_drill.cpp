@@ -11,6 +11,8 @@
 #include "cli/rehearse/forced_update.hpp"
 #include "cli/rehearse/load_gauge.hpp"
 #include "planner/commands/drills/application_verdict.hpp"
+#include "planner/commands/drills/drill_choice.hpp"
+#include "planner/commands/drills/rehearsed_tasks.hpp"
 
 namespace cli {
 inline namespace rehearse {
@@ -20,7 +22,7 @@ using planner::drills::ApplicationSeen;
 using planner::drills::ApplicationService;
 using planner::drills::Drill;
 using planner::drills::EngineIndex;
-using planner::drills::TaskCensus;
+using planner::live::Swarm;
 using Numbers = std::set<std::int64_t>;
 
 // The times are in seconds.
@@ -58,8 +60,8 @@ class ApplicationDrill {
   void update();
   bool was_busy_since(double lost_at) const;
   void watch_loss(double lost_at);
-  void find_moved_data(const TaskCensus& after, const std::vector<EngineIndex>& engines);
-  void compare_tasks(const TaskCensus& after);
+  void find_moved_data(const Swarm& after, const std::vector<EngineIndex>& engines);
+  void compare_tasks(const Swarm& after);
   bool restart_for_reading();
   void watch_return();
   void add_acknowledged(double lost_at);
@@ -73,7 +75,7 @@ class ApplicationDrill {
   const planner::drills::RehearsedApplication& application_ = *context_.plan.application;
   const std::vector<EngineIndex> left_ = planner::drills::engines_left(drill_), all_engines_ = all_on(context_);
 
-  TaskCensus before_;
+  Swarm before_;
   ApplicationSeen seen_;
   Numbers acknowledged_, before_loss_;
   std::optional<Numbers> lost_;
@@ -101,7 +103,7 @@ bool ApplicationDrill::count_writes() {
 }
 
 void ApplicationDrill::begin() {
-  before_ = wait_for_census(context_);
+  before_ = await_tasks(context_);
   acknowledged_ = before_loss_ = std::exchange(running_.stored, {});
   clients_.stop();
   add_acknowledged(now());
@@ -125,29 +127,31 @@ void ApplicationDrill::update() {
   if (service.needed && update.had_no_task) seen_.interrupted = {service.name};
 }
 
-void ApplicationDrill::find_moved_data(const TaskCensus& after, const std::vector<EngineIndex>& engines) {
-  const std::set<std::size_t> running = services_on(after, engines);
+void ApplicationDrill::find_moved_data(const Swarm& after, const std::vector<EngineIndex>& engines) {
+  const std::set<std::size_t> running = services_on(context_.plan, after, engines);
   std::set<std::size_t> stayed;
   for (const EngineIndex engine : engines)
-    std::ranges::set_intersection(services_on(before_, {engine}), services_on(after, {engine}),
-                                  std::inserter(stayed, stayed.end()));
-  for (const std::size_t index : services_on(before_, all_engines_)) {
+    std::ranges::set_intersection(services_on(context_.plan, before_, {engine}),
+                                  services_on(context_.plan, after, {engine}), std::inserter(stayed, stayed.end()));
+  for (const std::size_t index : services_on(context_.plan, before_, all_engines_)) {
     const ApplicationService& service = application_.services[index];
     const bool has_moved = running.contains(index) && !stayed.contains(index);
     if (has_moved && service.is_drill_target && service.has_local_data) seen_.moved_data.push_back(service.name);
   }
 }
 
-void ApplicationDrill::compare_tasks(const TaskCensus& after) {
-  const std::set<std::size_t> kept = services_on(before_, left_), running = services_on(after, left_);
+void ApplicationDrill::compare_tasks(const Swarm& after) {
+  const std::set<std::size_t> kept = services_on(context_.plan, before_, left_),
+                              running = services_on(context_.plan, after, left_);
   const std::vector<EngineIndex> lost = planner::drills::engines_lost(context_.plan, drill_);
-  for (const std::size_t index : services_on(before_, lost)) {
+  for (const std::size_t index : services_on(context_.plan, before_, lost)) {
     const ApplicationService& service = application_.services[index];
-    seen_.hit.push_back({service.name, tasks_on(before_, index, lost), tasks_on(before_, index, all_engines_)});
+    seen_.hit.push_back({service.name, tasks_on(context_.plan, before_, index, lost),
+                         tasks_on(context_.plan, before_, index, all_engines_)});
     if (service.needed && !kept.contains(index)) seen_.interrupted.push_back(service.name);
   }
   find_moved_data(after, left_);
-  for (const std::size_t index : services_on(before_, all_engines_))
+  for (const std::size_t index : services_on(context_.plan, before_, all_engines_))
     if (application_.services[index].needed && !running.contains(index))
       seen_.without_task.push_back(application_.services[index].name);
 }
@@ -165,10 +169,10 @@ void ApplicationDrill::watch_loss(double lost_at) {
   if (drill_.kept) {
     const auto side = std::ranges::find(drill_.sides, true, &planner::drills::DrillSide::kept);
     const ApplicationWatch watch = watch_application(context_, clients_, left_, side->engines);
-    compare_tasks(watch.tasks.census());
-    fails_anyway = watch.tasks.fails_on_any_machine();
+    compare_tasks(watch.swarm);
+    fails_anyway = watch.fails_on_any_machine;
     seen_.machine_busy = watch.too_busy;
-    if (const std::optional<double> started = watch.tasks.all_started();
+    if (const std::optional<double> started = watch.all_started;
         started && !seen_.interrupted.empty() && drill_.application->promised())
       seen_.restarted_s = *started - lost_at;
   } else {
@@ -192,9 +196,10 @@ void ApplicationDrill::watch_loss(double lost_at) {
 /// the numbers can be read now.
 bool ApplicationDrill::restart_for_reading() {
   doing("restarting the services that have no data");
+  std::vector<std::string> names;
   for (const ApplicationService& service : application_.services)
-    if (!service.may_hold_writes && (!service.is_job || !seen_.moved_data.empty()))
-      recreate_service(context_, running_.deployed, service.deployed);
+    if (!service.may_hold_writes && (!service.is_job || !seen_.moved_data.empty())) names.push_back(service.deployed);
+  recreate_services(context_, running_.deployed, names);
   clients_.start(all_engines_);
   const ApplicationWatch watch = watch_application(context_, clients_, all_engines_, all_engines_);
   clients_.stop();
@@ -209,7 +214,7 @@ void ApplicationDrill::watch_return() {
   // The load now does not excuse an earlier stop.
   if (watch.too_busy && planner::drills::state_seen(seen_) != planner::application::State::stops)
     seen_.machine_busy = true;
-  if (seen_.moved_data.empty()) find_moved_data(watch.tasks.census(), all_engines_);
+  if (seen_.moved_data.empty()) find_moved_data(watch.swarm, all_engines_);
   if (application_.write.empty()) return;
   clients_.stop();
   add_acknowledged(0);

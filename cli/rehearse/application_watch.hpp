@@ -1,33 +1,33 @@
 #pragma once
 // This file waits until the user's application in a rehearsal (a test Swarm on this machine) works or clearly fails,
-// and explains a failure. It watches the test clients, which keep sending requests to the application, and the census,
-// which is the list of all tasks at one moment. Swarm is "at rest" when it has no task to start, and the clients are
-// "steady" after 6 seconds of answers without a failure. A service or a data cluster (such as etcd) is "required" if
-// the application cannot work without it.
+// and explains a failure. It asks the wait of `deploy` about the tasks, and watches the test clients, which keep
+// sending requests. The clients are "steady" after 6 seconds of answers without a failure. A service or a data cluster
+// (such as etcd) is "required" if the application cannot work without it.
 //
 // `context` holds the test Swarm's configuration and its Docker engines, one for each node. An EngineIndex selects one
 // of those engines.
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "cli/rehearse/application_clients.hpp"
-#include "planner/commands/drills/task_progress.hpp"
+#include "planner/input/live/swarm.hpp"
 
 namespace cli {
 inline namespace rehearse {
 
-/// Lists the tasks through the first manager among the sorted `engines` that answers. Returns nullopt if none answers.
-std::optional<planner::drills::TaskCensus> take_census(RehearsalContext& context,
-                                                       const std::vector<planner::drills::EngineIndex>& engines);
-
-/// Lists the tasks through any manager. Retries, because a manager that has just returned may refuse for a while.
-/// Throws Error on timeout.
-planner::drills::TaskCensus wait_for_census(RehearsalContext& context);
-
 /// ApplicationWatch describes the application at the end of the wait.
 struct ApplicationWatch {
-  /// `tasks` has followed the tasks during the wait, and holds the last census.
-  planner::drills::TaskProgress tasks;
+  /// This is the last look at the Swarm.
+  planner::live::Swarm swarm;
+  /// These services have no task, or had one that failed during the wait. The indices refer to the plan.
+  std::vector<std::size_t> without_task;
+  std::set<std::size_t> failing;
+  /// Swarm had started the first attempts of all required services at this time, as far as it could place them.
+  std::optional<double> all_started;
+  /// If true, a required service fails for a reason that a slow machine cannot explain.
+  bool fails_on_any_machine = false;
   /// If true, the application answers: the clients are steady, or there are no clients.
   bool answers = false;
   /// If true, Swarm is at rest, and each required service and each member of a required data cluster has a task.
@@ -42,7 +42,7 @@ struct ApplicationWatch {
 };
 
 /// Waits until Swarm is at rest and the clients are steady. Gives up if a required service stays without a task, or if
-/// the tasks make no progress for longer than --wait. Only the tasks on `engines` count. The census comes from the
+/// the tasks make no progress for longer than --wait. Only the tasks on `engines` count. The tasks are read from the
 /// managers among `asked`, which must have the quorum. For example, a drained manager is in `asked` but not in
 /// `engines`.
 ApplicationWatch watch_application(RehearsalContext& context, const ApplicationClients& clients,

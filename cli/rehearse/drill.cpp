@@ -46,6 +46,9 @@ struct Watched {
   void happen();
   void watch_quorum();
   void watch_link();
+  void note_trouble(const std::string& words) {
+    if (!words.empty()) seen.trouble = words;
+  }
   void deploy();
   void watch_services();
   void watch_return();
@@ -258,7 +261,7 @@ void Watched::deploy() {
   if (context.plan.stack.empty()) return;
   doing("deploying stack.yml");
   seen.services.resize(context.plan.services.size());
-  if (!deploy_stack(context)) seen.trouble = unsettled(context, "the deploy");
+  note_trouble(deploy_stack(context));
   lasting = count(&planner::drills::ServiceSeen::before, all_on(context));
 }
 
@@ -271,7 +274,7 @@ void Watched::watch_services() {
   std::erase_if(engines, [&](EngineIndex engine) { return std::ranges::binary_search(seen.called_down, engine); });
   if (drill.kept) {
     doing("waiting until its services have settled");
-    if (!wait_until_at_rest(context, kWatch, engines)) seen.trouble = unsettled(context, "the loss");
+    note_trouble(await_rest(context, kWatch, engines, "the loss"));
   }
   lasting = count(&planner::drills::ServiceSeen::after, engines);
 }
@@ -281,7 +284,7 @@ void Watched::watch_return() {
   note_down();
   if (context.plan.stack.empty()) return;
   doing("checking the tasks after the return");
-  if (!wait_until_at_rest(context, kWatch, all_on(context))) seen.trouble = unsettled(context, "the return");
+  note_trouble(await_rest(context, kWatch, all_on(context), "the return"));
   if (drill.for_good) lasting.ids.clear();  // tasks may restart
   const TaskCount back = count(&planner::drills::ServiceSeen::returned, all_on(context));
   note_down();

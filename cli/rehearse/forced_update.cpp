@@ -5,17 +5,21 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "cli/rehearse/application_watch.hpp"
+#include "cli/rehearse/stack_deploy.hpp"
 
 namespace cli {
 inline namespace rehearse {
 namespace {
 
-using planner::drills::CensusTask;
-
 // The times are in seconds.
 constexpr double kLongestUpdate = 3600;
 constexpr double kLongestPending = 60;  // Swarm itself would wait for a suitable node forever.
+
+/// Returns the state of the newest task if no node suits it, or else an empty string.
+std::string pending_task_of(const planner::live::RunningService& service) {
+  if (service.tasks.empty() || !service.tasks.front().has_no_suitable_node()) return "";
+  return fmt::format("{} ({})", service.tasks.front().state, service.tasks.front().error);
+}
 
 nlohmann::json update_status(RehearsalContext& context, const std::string& service) {
   const HttpReply reply = ask_api(first_manager(context), {"/services/" + service});
@@ -23,19 +27,14 @@ nlohmann::json update_status(RehearsalContext& context, const std::string& servi
   return json.is_object() ? json.value("UpdateStatus", nlohmann::json::object()) : nlohmann::json::object();
 }
 
-/// Returns the state of the newest task if no node suits it, or else an empty string. Also sets `update.had_no_task`.
-std::string look_at_tasks(RehearsalContext& context, const std::string& service, ForcedUpdate& update) {
-  const std::optional<planner::drills::TaskCensus> census = take_census(context, all_on(context));
-  if (!census) return "";
-  std::string pending;
-  bool runs = false;
-  for (const CensusTask& task : *census) {
-    if (context.plan.application->services[task.service].deployed != service) continue;
-    pending = task.phase == planner::drills::TaskPhase::pending ? task.state : "";
-    runs = runs || (task.wanted && task.phase == planner::drills::TaskPhase::running);
-  }
-  update.had_no_task = update.had_no_task || !runs;
-  return pending;
+/// Returns the result of pending_task_of, and sets `update.had_no_task`.
+std::string look_at_tasks(RehearsalContext& context, const std::string& name, ForcedUpdate& update) {
+  const std::optional<planner::live::Swarm> swarm = read_tasks(context, all_on(context));
+  const planner::live::RunningService* service = swarm ? swarm->find_service(name) : nullptr;
+  if (service == nullptr) return "";
+  const auto runs = [](const planner::live::Task& task) { return task.is_live() && task.is_running(); };
+  update.had_no_task = update.had_no_task || std::ranges::none_of(service->tasks, runs);
+  return pending_task_of(*service);
 }
 
 }  // namespace

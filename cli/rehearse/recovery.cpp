@@ -148,7 +148,7 @@ bool Recovery::begin_anew(double start) {
   follower.values["HOST"] = {context.at(drill.survivor).address};
   if (!follow(Steps(steps).subspan(made))) return false;
   seen.forced = seen.rejoined = now() - start;
-  return wait_until_whole(context, kWhole) && (context.plan.stack.empty() || deploy_stack(context));
+  return wait_until_whole(context, kWhole) && (context.plan.stack.empty() || deploy_stack(context).empty());
 }
 
 /// Of a loss that keeps the quorum: the dead managers are removed, and workers are promoted.

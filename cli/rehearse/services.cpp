@@ -4,53 +4,20 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <iterator>
 #include <sstream>
 
 #include "cli/console/error.hpp"
 #include "cli/rehearse/docker.hpp"
+#include "cli/rehearse/stack_deploy.hpp"
 
 namespace cli::inline rehearse {
 namespace {
 
-constexpr const char* kStackFile = "/run/rehearsal/stack.yml";
 constexpr double kRest = 400;     // seconds for a stack to start or to be removed
 constexpr double kListing = 120;  // seconds for an engine to list its containers, or they would not count
-constexpr double kRefusal = 60;   // for a manager that has just joined: "no VNI provided" (28.5.2)
 constexpr double kMend = 900;     // seconds for one service: an update replaces task by task
-constexpr int kTasksShown = 6;
-constexpr int kQuiet = 3;  // consecutive polls that must find the same state
-
-/// Lists the tasks that should run, one line each, from any manager that answers.
-std::optional<std::vector<std::string>> tasks_wanted(const RehearsalContext& context) {
-  for (const planner::drills::EngineIndex manager : managers_on(context)) {
-    const Outcome outcome =
-        ask(context.programs, context.engines[manager],
-            {"stack", "ps", "--no-trunc", "--filter", "desired-state=running", "--filter", "desired-state=ready",
-             "--format", "{{.ID}} {{.CurrentState}} {{.Node}}", context.plan.name});
-    if (!outcome.ok()) continue;
-    std::vector<std::string> lines;
-    std::istringstream text(outcome.out);
-    for (std::string line; std::getline(text, line);) lines.push_back(line);
-    std::ranges::sort(lines);
-    return lines;
-  }
-  return std::nullopt;
-}
-
-/// "ID Running 5 seconds ago NODE" → "ID Running NODE".
-std::string without_age(const std::string& line) {
-  std::istringstream words(line);
-  std::string id, state, last;
-  words >> id >> state;
-  for (std::string word; words >> word;) last = word;
-  return id + " " + state + " " + last;
-}
-
-bool runs(const std::string& line) { return line.find(" Running ") != std::string::npos; }
-
-bool rests(const std::string& line) { return runs(line) || line.find(" Pending ") != std::string::npos; }
+constexpr std::size_t kProblemsShown = 6;
 
 void create_objects(const RehearsalContext& context) {
   const Engine& manager = first_manager(context);
@@ -66,61 +33,42 @@ void create_objects(const RehearsalContext& context) {
 
 }  // namespace
 
-bool wait_until_at_rest(RehearsalContext& context, double limit,
-                        const std::vector<planner::drills::EngineIndex>& engines) {
-  std::vector<std::string> last;
-  int same = 0;
-  return wait_until(limit, [&] {
+std::string await_rest(RehearsalContext& context, double limit,
+                       const std::vector<planner::drills::EngineIndex>& engines, std::string_view event) {
+  planner::deploy::SteadyWatch watch(static_cast<int>(limit), planner::deploy::kShortWatch);
+  planner::deploy::Progress progress;
+  const bool rests = wait_until(limit, [&] {
     restart_exited(context);
-    const auto lines = tasks_wanted(context);
-    if (!lines || !std::ranges::all_of(*lines, rests)) {
-      same = 0;
-      return false;
+    const std::optional<planner::live::Swarm> swarm = read_tasks(context, all_on(context));
+    if (!swarm) return false;
+    std::set<std::string> services;
+    std::size_t running = 0;
+    for (const planner::live::RunningService& service : swarm->services) {
+      services.insert(service.name);
+      for (const planner::live::Task& task : service.tasks) running += task.is_live() && task.is_running() ? 1U : 0U;
     }
-    std::vector<std::string> now_seen;
-    for (const std::string& line : *lines) now_seen.push_back(without_age(line));
-    same = now_seen == last ? same + 1 : 0;
-    last = std::move(now_seen);
-    if (same < kQuiet) return false;
-    const auto running = static_cast<std::size_t>(std::ranges::count_if(last, runs));
-    return count_tasks(context, engines).ids.size() == running;  // no old task is still stopping
+    progress = watch.judge(*swarm, services, host_names(context, engines), now());
+    return progress.open == 0 && count_tasks(context, engines).ids.size() == running;  // No old task is still stopping.
   });
-}
-
-std::string unsettled(const RehearsalContext& context, std::string_view event) {
+  if (rests) return "";
   std::string words = fmt::format("the services did not settle after {}", event);
-  if (managers_on(context).empty()) return words;
-  std::istringstream lines(ask(context.programs, first_manager(context),
-                               {"stack", "ps", "--no-trunc", "--format",
-                                "{{.Name}} on {{.Node}}: {{.CurrentState}} {{.Error}}", context.plan.name})
-                               .out);
-  int shown = 0;
-  for (std::string line; shown < kTasksShown && std::getline(lines, line);) {
-    if (runs(line) || line.find(" Shutdown ") != std::string::npos) continue;
-    words += "; " + line.substr(0, line.find_last_not_of(' ') + 1);
-    ++shown;
-  }
+  for (std::size_t i = 0; i < std::min(progress.problems.size(), kProblemsShown); ++i)
+    words += "; " + progress.problems[i].message;
   return words;
 }
 
-bool deploy_stack(RehearsalContext& context) {
+std::string deploy_stack(RehearsalContext& context) {
   create_objects(context);
-  std::ofstream(kStackFile) << context.plan.stack;
-  Command deploy = docker(context.programs, first_manager(context),
-                          {"stack", "deploy", "--resolve-image", "never", "-c", "-", context.plan.name}, 120);
-  deploy.input_file = kStackFile;
-  deploy.directory = std::filesystem::path(context.plan.file).parent_path().string();  // its relative paths start here
-  deploy.environment.insert(deploy.environment.end(), context.plan.stack_environment.begin(),
-                            context.plan.stack_environment.end());
-  Outcome outcome;
-  wait_until(kRefusal, [&] {
-    outcome = run_program(deploy);
-    return outcome.ok();
-  });
-  if (!outcome.ok())
-    throw Error(ExitCode::machine,
-                Message("docker stack deploy refused stack.yml: {}{}", Lines{outcome.out}, Lines{outcome.err}));
-  return wait_until_at_rest(context, kRest, all_on(context));
+  ClientRun run{.stack = context.plan.name,
+                .files = {"-"},
+                .input = context.plan.stack,
+                .directory = std::filesystem::path(context.plan.file).parent_path().string(),  // for its relative paths
+                .environment = context.programs.environment};
+  run.environment.insert(run.environment.end(), context.plan.stack_environment.begin(),
+                         context.plan.stack_environment.end());
+  if (const std::string refusal = send_stacks(context, {convert_stack(context, run)}); !refusal.empty())
+    throw Error(ExitCode::machine, Message("{}", Lines{refusal}));
+  return await_rest(context, kRest, all_on(context), "the deploy");
 }
 
 TaskCount count_tasks(RehearsalContext& context, const std::vector<planner::drills::EngineIndex>& engines) {
@@ -158,7 +106,7 @@ std::string mend(RehearsalContext& context, const std::vector<std::string>& comm
     if (std::string refusal; !through_a_manager(context, arguments, kMend, refusal))
       return fmt::format("{} did not end: {}", command, refusal);
   }
-  return wait_until_at_rest(context, kRest, all_on(context)) ? "" : unsettled(context, "the force-updates");
+  return await_rest(context, kRest, all_on(context), "the force-updates");
 }
 
 std::string remove_stack(RehearsalContext& context) {

@@ -14,17 +14,15 @@ struct TaskCount {
   std::set<std::string> ids;            // of containers
 };
 
-/// Creates the external objects that the stack needs, then deploys it. Returns false if its tasks do not settle. Throws
-/// Error if `docker stack deploy` refuses it.
-bool deploy_stack(RehearsalContext& context);
+/// Creates the external objects that the stack needs, deploys it, and returns the result of await_rest. Throws Error if
+/// the deploy refuses it.
+std::string deploy_stack(RehearsalContext& context);
 
-/// Waits until every task that should run does so on one of these engines or is pending, no others run there, and
-/// nothing changes for a moment. Returns false after `limit` seconds.
-bool wait_until_at_rest(RehearsalContext& context, double limit,
-                        const std::vector<planner::drills::EngineIndex>& engines);
-
-/// "the services did not settle after `event`", with the state and the error of the latest tasks that do not run.
-std::string unsettled(const RehearsalContext& context, std::string_view event);
+/// Waits until every task that should run does so on one of these engines or has no suitable node, and no others run
+/// there. Returns an empty string, or after `limit` seconds "the services did not settle after `event`" with the
+/// reasons.
+std::string await_rest(RehearsalContext& context, double limit,
+                       const std::vector<planner::drills::EngineIndex>& engines, std::string_view event);
 
 /// Asks the engines themselves, so that it works without a quorum.
 TaskCount count_tasks(RehearsalContext& context, const std::vector<planner::drills::EngineIndex>& engines);

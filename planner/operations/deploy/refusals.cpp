@@ -241,6 +241,15 @@ Changes plan_wait(const Request& request, const Swarm& swarm) {
   return changes;
 }
 
+Changes plan_trial(const Request& request, const Swarm& swarm) {
+  Changes changes = compare_stacks(request, swarm, {});
+  const Check check{request, swarm, changes};
+  check_needs(check);
+  check_conflicts(check);
+  std::erase_if(changes.refusals, [](const Problem& problem) { return !problem.allow.empty(); });
+  return changes;
+}
+
 Changes plan_deploy(const Request& request, const Swarm& swarm, const Lookups& lookups) {
   if (std::optional<Problem> problem = other_swarm(request, swarm)) return {{}, {std::move(*problem)}};
   Changes changes = compare_stacks(request, swarm, lookups);

@@ -9,6 +9,10 @@
 
 namespace planner::deploy {
 
+/// Compares the request with a test Swarm, and refuses only what Docker could not create. A rehearsal is there to show
+/// what a risky stack does.
+Changes plan_trial(const Request& request, const Swarm& swarm);
+
 /// Compares the request with the Swarm, and adds the refusals that the user has not allowed.
 Changes plan_deploy(const Request& request, const Swarm& swarm, const Lookups& lookups);
 

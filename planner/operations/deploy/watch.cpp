@@ -267,6 +267,8 @@ void Watch::add_verdict(const Look& look, const Verdict& verdict, Progress& prog
   const std::string& name = look.service.name;
   const Tally& tally = look.tally;
   progress.health = std::max(progress.health, verdict.health);
+  const bool is_retried_now = !std::ranges::all_of(tally.starting, &Task::has_no_suitable_node);
+  if (verdict.health != Health::ready && (verdict.health != Health::failed || is_retried_now)) ++progress.open;
   const bool is_news =
       look.change.action != Action::none || verdict.health != Health::ready || !look.history.told.empty();
   const std::string words = !verdict.why.empty()   ? verdict.why

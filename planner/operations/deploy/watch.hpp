@@ -23,6 +23,7 @@ enum class Health : std::uint8_t { ready, watched, waiting, failed };
 
 struct Progress {
   Health health = Health::ready;  // the worst of all services
+  int open = 0;                   // So many services are not ready, and Swarm is still at work on them.
   bool has_timed_out = false;
   /// These lines were not in an earlier Progress, such as "shop_web: 1 of 2 tasks are ready".
   std::vector<std::string> news = {};

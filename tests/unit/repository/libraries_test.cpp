@@ -46,7 +46,8 @@ const std::vector<Library> kLibraries{
       "planner/operations/deploy/", "planner/commands/drills/balancer_rules.cpp",
       "planner/commands/drills/saved_images.cpp", "planner/commands/drills/service_spec.cpp",
       "cli/docker/ask_swarm.cpp", "cli/docker/", "cli/rehearse/application_deploy.cpp", "cli/rehearse/balancer.cpp",
-      "cli/rehearse/forced_update.cpp", "planner/operations/apply/", "cli/applying/membership.cpp"}},
+      "cli/rehearse/forced_update.cpp", "cli/rehearse/stack_deploy.cpp", "planner/operations/apply/",
+      "cli/applying/membership.cpp"}},
 };
 
 }  // namespace

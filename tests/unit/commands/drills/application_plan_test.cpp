@@ -5,10 +5,11 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/commands/drills/archive_faults.hpp"
+#include "planner/commands/drills/drill_choice.hpp"
+#include "planner/commands/drills/rehearsed_tasks.hpp"
 #include "planner/commands/drills/save_commands.hpp"
 #include "planner/commands/drills/saved_images.hpp"
 #include "planner/commands/drills/service_spec.hpp"
-#include "planner/commands/drills/task_progress.hpp"
 #include "planner/commands/pipeline/rehearse.hpp"
 #include "planner/input/live/read_swarm.hpp"
 
@@ -102,15 +103,25 @@ TEST_CASE("a zone that takes the quorum with it is tried node by node") {
 
 TEST_CASE("the next drill takes most of the services that none has hit") {
   const drills::RehearsalPlan plan = planned(kZones, kShop).plan;
-  const auto runs = [](std::size_t service, int engine) {
-    return drills::CensusTask{"", service, "1", drills::EngineIndex(engine), drills::TaskPhase::running};
+  const auto with_tasks = [&](const std::vector<std::pair<std::size_t, int>>& services_and_engines) {
+    live::Swarm swarm;
+    for (const drills::RehearsedEngine& engine : plan.engines) {
+      swarm.nodes.emplace_back().id = engine.name;
+      swarm.nodes.back().hostname = engine.name;
+    }
+    for (const drills::ApplicationService& service : plan.application->services)
+      swarm.services.emplace_back().name = service.deployed;
+    for (const auto& [service, engine] : services_and_engines)
+      swarm.services[service].tasks.push_back(
+          {.node = plan.engines[drills::EngineIndex(engine)].name, .state = "running", .desired = "running"});
+    return swarm;
   };
-  const drills::TaskCensus census{runs(1, 0), runs(1, 2), runs(0, 2)};
-  CHECK(drills::next_drill(plan, census, {0, 1}) == 2);
-  CHECK(drills::next_drill(plan, census, {1}) == 0);
-  CHECK(drills::next_drill(plan, {runs(1, 0)}, {0}) == std::nullopt);
-  CHECK(drills::bunched_services(plan, census, {runs(1, 2), runs(1, 2), runs(0, 1)}) == std::vector<std::size_t>{1});
-  CHECK(drills::bunched_services(plan, census, {runs(1, 1), runs(1, 2), runs(0, 1)}).empty());
+  const live::Swarm first = with_tasks({{1, 0}, {1, 2}, {0, 2}});
+  CHECK(drills::next_drill(plan, first, {0, 1}) == 2);
+  CHECK(drills::next_drill(plan, first, {1}) == 0);
+  CHECK(drills::next_drill(plan, with_tasks({{1, 0}}), {0}) == std::nullopt);
+  CHECK(drills::bunched_services(plan, first, with_tasks({{1, 2}, {1, 2}, {0, 1}})) == std::vector<std::size_t>{1});
+  CHECK(drills::bunched_services(plan, first, with_tasks({{1, 1}, {1, 2}, {0, 1}})).empty());
 }
 
 TEST_CASE("a stack file alone gets the nodes that the report assumes") {
@@ -301,11 +312,10 @@ TEST_CASE("a job that waits for its next run is not missing, but a server that h
         {"ID": "b", "CreatedAt": "2026-03-01T10:00:00.2Z", "ServiceID": "s", "Slot": 1, "DesiredState": "ready", "Status": {"State": "ready"}},
         {"ID": "a", "CreatedAt": "2026-03-01T10:00:00.1Z", "ServiceID": "s", "Slot": 1, "DesiredState": "shutdown", "Status": {"State": ")" +
                               first_state + R"("}}])";
-    drills::TaskProgress progress(*plan.application, {}, 0);
+
     const auto swarm = live::read_swarm({.services = R"([{"ID": "s", "Spec": {"Name": "shop_db"}}])", .tasks = tasks});
-    progress.look(drills::census_of(plan, swarm.value()), 50);
-    CHECK(progress.without_progress_for(50) == 50);
-    return !progress.without_task().empty();
+    CHECK(drills::FailuresSince(plan, swarm.value()).first_attempts(swarm.value(), false).empty());
+    return !drills::without_task(plan, swarm.value(), {}).empty();
   };
   CHECK_FALSE(without_task("cleaner", "complete"));
   CHECK(without_task("cleaner", "failed"));

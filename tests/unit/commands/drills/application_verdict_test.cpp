@@ -1,17 +1,14 @@
-// These tests use invented observations to check what a rehearsal concludes from its clients' logs and from the tasks.
+// These tests use invented observations to check what a rehearsal concludes from its clients' logs.
 #include "planner/commands/drills/application_verdict.hpp"
 
 #include <doctest/doctest.h>
 
 #include "planner/commands/drills/request_log.hpp"
-#include "planner/commands/drills/task_progress.hpp"
-#include "tests/support/engines.hpp"
 
 namespace planner::test::application_verdict_test {
 namespace {
 
 using application::State;
-using drills::TaskPhase;
 
 drills::Drill predicted(State state) {
   drills::Drill drill;
@@ -32,16 +29,6 @@ std::vector<drills::LoggedRequest> log_of(std::string_view answers) {
   }
   return drills::read_request_log(text + "99.0 99.0 1 7");
 }
-
-drills::CensusTask task(const char* id, TaskPhase phase, int engine = 0) {
-  return {id, 0, "1", drills::EngineIndex(engine), phase, phase < TaskPhase::complete};
-}
-
-const drills::RehearsedApplication kOneService = [] {
-  drills::RehearsedApplication one;
-  one.services = {{"db", "shop_db", true, true}};
-  return one;
-}();
 
 }  // namespace
 
@@ -161,48 +148,6 @@ TEST_CASE("the first sentence says what is gone") {
   CHECK(drills::application_sentence(predicted(State::stops), seen)
             .starts_with("db started on another node, without its data."));
   CHECK(drills::application_sentence(predicted(State::stops), seen).ends_with("so it is unknown whether any is gone."));
-}
-
-TEST_CASE("a slow first start is progress, and a task that fails again and again is not") {
-  drills::TaskProgress slow(kOneService, engines({0}), 0);
-  for (const double now : {1, 100}) slow.look({task("a", TaskPhase::starting)}, now);
-  CHECK(slow.without_progress_for(100) == 0);
-  CHECK(slow.all_started() == 1);
-
-  drills::TaskProgress crashes(kOneService, engines({0}), 0);
-  crashes.look({task("a", TaskPhase::running)}, 1);
-  crashes.look({task("a", TaskPhase::failed), task("b", TaskPhase::preparing)}, 2);
-  crashes.look({task("a", TaskPhase::failed), task("b", TaskPhase::running)}, 8);
-  CHECK(crashes.without_progress_for(8) == 7);
-  CHECK(crashes.at_rest_for(8) == 0);
-  CHECK(crashes.failing() == std::set<std::size_t>{0});
-}
-
-TEST_CASE("a task that keeps exiting fails on any machine, and one that is prepared or times out does not") {
-  const auto after = [](const char* state) {
-    drills::TaskProgress progress(kOneService, engines({0}), 0);
-    progress.look({task("a", TaskPhase::preparing)}, 1);
-    CHECK(progress.is_being_prepared());
-    CHECK_FALSE(progress.fails_on_any_machine());
-    drills::TaskCensus census{task("a", TaskPhase::failed), task("b", TaskPhase::failed), task("c", TaskPhase::failed)};
-    for (drills::CensusTask& each : census) each.state = state;
-    census.push_back(task("d", TaskPhase::preparing));
-    progress.look(census, 30);
-    CHECK_FALSE(progress.is_being_prepared());
-    return progress.fails_on_any_machine();
-  };
-  CHECK(after("failed (task: non-zero exit (7))"));
-  CHECK_FALSE(after("failed (task: non-zero exit (143): dockerexec: unhealthy container)"));
-}
-
-TEST_CASE("a task on a lost node does not count") {
-  drills::TaskProgress progress(kOneService, engines({1}), 0);
-  progress.look({task("a", TaskPhase::running, 0)}, 1);
-  CHECK(progress.without_task() == std::vector<std::size_t>{0});
-  CHECK_FALSE(progress.all_started());
-  for (const double now : {20, 30}) progress.look({task("b", TaskPhase::running, 1)}, now);
-  CHECK(progress.without_task().empty());
-  CHECK(progress.at_rest_for(30) == 10);
 }
 
 }  // namespace planner::test::application_verdict_test
