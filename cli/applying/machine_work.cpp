@@ -112,7 +112,7 @@ std::string MachineWork::trouble_of_return() const {
   if (!trouble.empty()) return trouble;
   if (!operation_.link.look()) return operation_.link.failure();
   const planner::live::Node& node = operation_.node(id_);
-  return planner::apply::is_ready(node) ? "" : fmt::format("the Swarm lists {} as {}", machine_, node.state);
+  return planner::live::is_ready(node) ? "" : fmt::format("the Swarm lists {} as {}", machine_, node.state);
 }
 
 void MachineWork::confirm_release() const {

@@ -8,6 +8,7 @@
 #include "cli/applying/machine_work.hpp"
 #include "cli/applying/task_moves.hpp"
 #include "cli/console/colours.hpp"
+#include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/operations/steps/swarm_steps.hpp"
 
@@ -45,6 +46,8 @@ class MaintenanceRun {
   bool has_progress_of_this_work() const;
   bool has_progress_of_this_swarm() const;
   [[noreturn]] void refuse_progress_file() const;
+  void refuse_other_commands() const;
+  void note_commands();
   std::string plan(const apply::Evaluation& evaluation);
   void announce(const std::string& order);
   Machines machines_of(const Names& names);
@@ -88,13 +91,36 @@ void MaintenanceRun::refuse_progress_file() const {
                                        "another file with --progress");
 }
 
+/// The nodes that are done would be skipped, although the new commands have not run on them. A command that has failed
+/// on the first node can be corrected.
+void MaintenanceRun::refuse_other_commands() const {
+  const apply::MaintenanceProgress& progress = notes_.all();
+  if (progress.commands.empty() || progress.commands == apply::digest_of_commands(work_.befores, work_.runs)) return;
+  if (!progress.has_worked() || (is_dry_run() && work_.runs.empty() && work_.befores.empty())) return;
+  Message words(
+      "nothing was changed, because {} belongs to a run with other commands for --run or --before. To continue that "
+      "run, repeat "
+      "its commands. To start again on all nodes with the new ones, first run:",
+      work_.progress_file);
+  for (const std::string& name : progress.unfinished)
+    words += Message("\n  {}", planner::text::shell_command(
+                                   {"docker", "node", "update", "--availability", notes_.of(name).was, name}));
+  words += Message("\n  {}", planner::text::shell_command({"rm", work_.progress_file}));
+  throw Error(ExitCode::bad_input, words);
+}
+
+void MaintenanceRun::note_commands() {
+  const std::string digest = apply::digest_of_commands(work_.befores, work_.runs);
+  if (notes_.all().commands != digest) notes_.note("commands", digest);
+}
+
 /// Returns the text of the order.
 std::string MaintenanceRun::plan(const apply::Evaluation& evaluation) {
   const planner::migration::Side swarm = evaluation.side();
-  const planner::changes::PlannedMaintenance planned =
-      planner::pipeline::plan_maintenance(evaluation.opened, swarm, work_.engine, operation_.terms.inputs);
+  const planner::changes::PlannedMaintenance planned = planner::pipeline::plan_maintenance(
+      evaluation.opened, swarm, operation_.terms.spec, work_.engine, operation_.terms.inputs);
   batches_.clear();
-  for (const planner::failure::RebootBatch& batch : planned.order.batches)
+  for (const planner::stops::RebootBatch& batch : planned.order.batches)
     batches_.push_back(planner::changes::names_in(planned, batch));
   for (const planner::failure::ForceUpdate& update : planned.order.spread_again)
     if (update.risk.empty()) to_spread_.insert(update.service);
@@ -163,9 +189,10 @@ void MaintenanceRun::take(const Machines& machines) {
   for (const MachineWork& machine : machines) machine.make_sure();
   apply::Outlook outlook = operation_.approve(action);
   for (const MachineWork& machine : machines) machine.prepare();
-  if (!work_.befores.empty() || operation_.terms.has_check) outlook = operation_.approve(action);
+  if (!work_.befores.empty() || operation_.terms.has_test) outlook = operation_.approve(action);
   if (notes_.all().task.empty()) notes_.note("task", "maintain:" + work_.engine);
   if (notes_.all().swarm.empty()) notes_.note("swarm", operation_.present().swarm.swarm_id);
+  note_commands();
   for (const std::string& service : outlook.stopped) {
     const apply::Present& present = operation_.present();
     const int up = apply::count_tasks(present, *present.swarm.find_service(service)).up;
@@ -187,6 +214,7 @@ void MaintenanceRun::resume(const Machines& machines) {
     if (!operation_.terms.allows("missing:" + service)) operation_.expected.had[service] = count;
   if (is_dry_run()) return operation_.refuse("this step is not safe now", operation_.outlook_of(action).risks);
 
+  note_commands();
   Machines left;
   for (const MachineWork& machine : machines)
     if (!machine.is_worked()) left.push_back(machine);
@@ -221,7 +249,7 @@ void MaintenanceRun::take_all() {
     const char* skipped = is_dry_run() ? "done or begun already: " : "done already: ";
     for (const std::string& name : batch) {
       if (is_done(name)) continue;
-      const bool is_ready = apply::is_ready(operation_.node(name));
+      const bool is_ready = planner::live::is_ready(operation_.node(name));
       (is_ready ? names : left_out_).push_back(name);
       if (!is_ready) skipped = "left out: ";
     }
@@ -245,6 +273,7 @@ void MaintenanceRun::run() {
   const Names unfinished = notes_.all().unfinished;
   const std::unique_ptr<const apply::Evaluation> evaluation = operation_.begin(!unfinished.empty());
   if (!has_progress_of_this_swarm()) refuse_progress_file();
+  refuse_other_commands();
   if (notes_.has_file())
     operation_.show(fmt::format("{} is from an earlier run, which has reached {}. This run goes on from there.",
                                 work_.progress_file,

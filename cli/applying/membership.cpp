@@ -77,7 +77,7 @@ void join_swarm(Operation& operation, const std::string& machine) {
   operation.await_swarm(machine + " to be ready", [&]() -> std::string {
     const Node* node = operation.present().find_node(machine);
     if (node == nullptr) return "the Swarm does not list " + machine;
-    return apply::is_ready(*node) ? "" : fmt::format("the Swarm lists {} as {}", machine, node->state);
+    return planner::live::is_ready(*node) ? "" : fmt::format("the Swarm lists {} as {}", machine, node->state);
   });
 }
 
@@ -91,7 +91,7 @@ void leave_swarm(Operation& operation, const std::string& node_id, const Operati
   operation.await_swarm("the state of " + machine, [&] {
     return operation.node(node_id).state == "unknown" ? "the Swarm does not know whether " + machine + " is up" : "";
   });
-  const bool is_ready = apply::is_ready(operation.node(node_id));
+  const bool is_ready = planner::live::is_ready(operation.node(node_id));
   if (is_ready && has_left(operation, node_id)) {
     approve();
   } else if (is_ready) {

@@ -203,8 +203,8 @@ void Operation::change_node(const std::string& node_id, const apply::NodeChange&
 
 void Operation::await_checks(const std::string& node_id) {
   const std::string machine = link.machine_of(node_id);
-  await("the check to pass on " + machine, [&]() -> std::string {
-    for (const std::string& check : options.checks)
+  await("the command of --ready to succeed on " + machine, [&]() -> std::string {
+    for (const std::string& check : options.ready_commands)
       if (const Outcome outcome = around.run(machine, shell_words(machine, check), options.timeout); !outcome.ok())
         return words_of(outcome);
     return "";
@@ -223,7 +223,7 @@ std::string Operation::fault_of(const apply::Member& member) const {
 void Operation::await_members(const std::vector<apply::Member>& members) {
   std::set<std::string> checked;
   for (const apply::Member& member : members) {
-    if (terms.has_check && checked.insert(member.node).second) await_checks(member.node);
+    if (terms.has_test && checked.insert(member.node).second) await_checks(member.node);
     if (member.test == nullptr) continue;
     await(fmt::format("{} to catch up (to go on without it, pass --allow unchecked:{})", member.service, member.store),
           [&]() -> std::string {

@@ -22,7 +22,7 @@ inline namespace applying {
 struct OperationOptions {
   int timeout = 0;  // seconds without progress
   bool is_dry_run = false;
-  std::vector<std::string> checks = {};  // the commands of --check
+  std::vector<std::string> ready_commands = {};  // the commands of --ready
 };
 
 [[noreturn]] void stop_for(const std::string& headline, const std::vector<planner::apply::Problem>& problems);

@@ -228,6 +228,7 @@ Parsed parse_arguments(std::vector<std::string> arguments) {
   if (const std::optional<Parsed> mistyped = check_command(arguments)) return *mistyped;
   if (const std::optional<Parsed> incomplete = check_dns_action(arguments)) return *incomplete;
   if (const std::optional<Parsed> script = check_script_format(arguments)) return *script;
+  if (const std::optional<Parsed> command = check_command_of_check(arguments)) return *command;
   const std::size_t at = command_at(arguments);
   const std::string command = at == arguments.size() ? "" : arguments[at];
   const auto tree = std::make_unique<Tree>(command);

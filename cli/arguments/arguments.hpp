@@ -52,7 +52,7 @@ struct LiveArguments {
 struct ApplyArguments {
   bool is_asked = false;  // --apply
   bool is_dry_run = false;
-  std::vector<std::string> allowed, checks;
+  std::vector<std::string> allowed, ready_commands;
   std::optional<int> timeout = 300;  // seconds
   SshOptions ssh;
 };

@@ -127,7 +127,8 @@ void add_root(Options& options, std::string& root, const std::string& preset = "
 
 void add_apply(Options& options, ApplyArguments& apply, const char* help, const char* allow_help) {
   options.push_back({"--apply", &apply.is_asked, "", help, {.excludes = "--format"}});
-  options.push_back({"--dry-run", &apply.is_dry_run, "", "Make the checks, but change nothing", {.needs = "--apply"}});
+  options.push_back(
+      {"--check,--dry-run", &apply.is_dry_run, "", "Make the checks, but change nothing", {.needs = "--apply"}});
   options.push_back({"--allow", &apply.allowed, "WHAT", allow_help, {.needs = "--apply"}});
 }
 
@@ -137,7 +138,7 @@ void add_apply_on_machines(Options& options, ApplyArguments& apply) {
             "Accept the risk that a refusal names, such as SERVICE, data:SERVICE, unchecked:QUORUM, missing:NODE or "
             "swarm; repeatable");
   const OptionLimits applied{.needs = "--apply"};
-  options.push_back({"--check", &apply.checks, "COMMAND",
+  options.push_back({"--ready", &apply.ready_commands, "COMMAND",
                      "A command that succeeds on a machine once its member of a replicated store has caught up. It "
                      "runs with sh, and gets the machine's name as $1; repeatable",
                      applied});
@@ -833,7 +834,7 @@ constexpr OptionGroup kPlanGroups[] = {kOutput, kChecks, kInput};
 constexpr OptionGroup kDeployGroups[] = {
     kInput,
     {"Deploy",
-     "--check --wait --yes --prune --with-registry-auth --resolve-image --allow --timeout --detach --context"},
+     "--dry-run --wait --yes --prune --with-registry-auth --resolve-image --allow --timeout --detach --context"},
     kOutput};
 constexpr OptionGroup kReportGroups[] = {kOutput, kFixes, kChecks, kInput, kSwarm};
 constexpr OptionGroup kLintGroups[] = {
@@ -845,7 +846,7 @@ constexpr OptionGroup kLintGroups[] = {
     kSwarm};
 constexpr OptionGroup kFailureGroups[] = {kFailures, kOutput, kInput, kSwarm};
 constexpr OptionGroup kSuggestGroups[] = {{"Changes to the spec", "--write --new-site"}, kOutput, kInput, kSwarm};
-constexpr OptionGroup kApply{"Changes to the Swarm", "--apply --dry-run --allow --check --timeout"};
+constexpr OptionGroup kApply{"Changes to the Swarm", "--apply --dry-run --allow --ready --timeout"};
 constexpr OptionGroup kSsh{"SSH", "--addresses --user --jump --private --trust-new-hosts"};
 constexpr OptionGroup kMigrateGroups[] = {kApply, kSsh, kOutput, kInput, kSwarm};
 constexpr OptionGroup kMaintainGroups[] = {

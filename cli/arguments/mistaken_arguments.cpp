@@ -73,6 +73,20 @@ std::optional<Parsed> check_dns_action(std::vector<std::string> arguments) {
   return wrong(fmt::format("dns needs the word resolve; did you mean swarmplan {}?", fmt::join(arguments, " ")), "dns");
 }
 
+std::optional<Parsed> check_command_of_check(const std::vector<std::string>& arguments) {
+  const std::size_t at = command_at(arguments);
+  if (at == arguments.size() || (arguments[at] != "migrate" && arguments[at] != "maintain")) return std::nullopt;
+  const auto has_command = [](const std::string& option, const std::string& next) {
+    return option == "--check" && !next.starts_with('-') &&
+           (!next.ends_with(".toml") || next.find(' ') != std::string::npos);
+  };
+  if (std::ranges::adjacent_find(arguments, has_command) == arguments.end() &&
+      std::ranges::none_of(arguments, [](const std::string& word) { return word.starts_with("--check="); }))
+    return std::nullopt;
+  return wrong("--check is a dry run, and takes no command. To wait until a command succeeds, use --ready COMMAND",
+               arguments[at]);
+}
+
 std::optional<Parsed> check_script_format(const std::vector<std::string>& arguments) {
   const auto is_script = [](const std::string& option, const std::string& value) {
     return option == "--format" && value == "sh";

@@ -24,6 +24,9 @@ std::optional<Parsed> check_command(const std::vector<std::string>& arguments);
 /// Refuses "dns cluster.toml --from FR", which lacks the word resolve.
 std::optional<Parsed> check_dns_action(std::vector<std::string> arguments);
 
+/// Refuses a command after --check of `migrate` or `maintain`, and names --ready. It would pass for the spec.
+std::optional<Parsed> check_command_of_check(const std::vector<std::string>& arguments);
+
 /// Refuses "--format sh" for a command that prints no script, and names what changes the Swarm.
 std::optional<Parsed> check_script_format(const std::vector<std::string>& arguments);
 

@@ -23,7 +23,7 @@ AppliedSpec::AppliedSpec(const std::string& file, const VariableArguments& varia
     side_.emplace(planner::migration::Side{name, *opened_.cluster, stack_});
   }
   terms = planner::apply::terms_of(side_ ? &*side_ : nullptr, std::move(inputs), apply.allowed);
-  terms.has_check = !apply.checks.empty();
+  terms.has_test = !apply.ready_commands.empty();
 }
 
 }  // namespace cli

@@ -59,7 +59,7 @@ void check_work(const MaintainArguments& arguments) {
 }
 
 OperationOptions options_of(const ApplyArguments& apply) {
-  return {apply.timeout.value_or(0), apply.is_dry_run, apply.checks};
+  return {apply.timeout.value_or(0), apply.is_dry_run, apply.ready_commands};
 }
 
 template <class Command>

@@ -44,7 +44,8 @@ class MoveFinder {
     for (const model::DataQuorum& quorum : cluster.quorums)
       if (quorum.suspected) suspected_.insert(quorum.services.begin(), quorum.services.end());
     for (std::size_t i = 0; i < cluster.roles.size(); ++i)
-      if (cluster.roles[i].sealed != model::Sealed::no) sealed_.insert(cluster.services[i].declared_name());
+      if (cluster.roles[i].sealed != model::Sealed::no)
+        sealed_.emplace(cluster.services[i].declared_name(), cluster.roles[i].sealed);
   }
 
   ServiceMoves moves_of(const model::Service& service, std::size_t part_index);
@@ -60,7 +61,9 @@ class MoveFinder {
   const model::Cluster& cluster_;
   const application::Application& application_;
   stackfile::EligibleNodes nodes_;
-  std::set<std::string> suspected_, sealed_;  // These are the declared names of services, as the spec has them.
+  // Both have the declared names of services, as the spec has them.
+  std::set<std::string> suspected_;
+  std::map<std::string, model::Sealed> sealed_;
 };
 
 Pin MoveFinder::pin_of(const model::Service& service) {
@@ -121,6 +124,7 @@ ServiceMoves MoveFinder::moves_of(const model::Service& service, std::size_t par
                      .replicas = service.is_global() ? 0 : service.count(),
                      .global = service.is_global(),
                      .sealed = sealed_.contains(part.id)};
+  moves.is_surely_sealed = moves.sealed && sealed_.at(part.id) == model::Sealed::yes;
   if (part.optional == model::Optional::job)
     moves.requirement = ServiceRequirement::job;
   else if ((quorum != nullptr && !part.required) || service.per_place)

@@ -35,8 +35,10 @@ struct ServiceMoves {
   bool moves_freely = false;
   Pin pin = Pin::none;  // It is `none` if the service moves freely.
   bool global = false;
-  bool has_data = false;  // The service has data that stays, or may stay, on its node.
-  bool sealed = false;    // A new task may serve only after somebody has unsealed it, as with Vault.
+  bool has_data = false;          // The service has data that stays, or may stay, on its node.
+  bool sealed = false;            // A new task may serve only after somebody has unsealed it, as with Vault.
+  bool is_surely_sealed = false;  // Its settings show that.
+
   /// It is safe to replace the tasks with `docker service update --force`, as for a stateless web server. That excludes
   /// jobs, global services, voting members of a quorum and services with local data.
   bool interchangeable = false;
@@ -52,6 +54,13 @@ struct ServiceMoves {
   /// Returns true if a forced update lets a new task begin to serve before it stops another. A delay does nothing for
   /// one replica.
   bool waits_for_tasks() const { return checked || (delay_s > 0 && replicas > 1); }
+
+  /// Returns true if an update can bring back a task that Swarm has not replaced. It stops a task that runs before it
+  /// fills the empty slot, so it needs two others.
+  bool can_restart() const { return replicas == 1 || (replicas > 2 && interchangeable); }
+
+  /// Returns true if a forced update can keep a replica running while it moves the last ones off their node.
+  bool can_move_without_gap() const { return updatable && (replicas > 1 || starts_first); }
 
   /// Returns true if a drain may move a task to a node where it lacks its data or its membership in a quorum.
   bool may_be_misplaced() const { return !moves_freely && pin == Pin::none && !global; }

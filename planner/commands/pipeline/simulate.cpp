@@ -96,19 +96,19 @@ std::vector<std::string> broken_for_edges(const model::Cluster& cluster, const r
 }
 
 /// What the forecast shows and the needs of services do not: addresses.
-void add_forecast(const report::Simulated& simulated, failure::StopJudged& stop) {
+void add_forecast(const report::Simulated& simulated, stops::StopJudged& stop) {
   const failure::Forecast& forecast = *simulated.forecast;
   if (std::ranges::any_of(forecast.services, [](const auto& service) { return service.lost.max > 0; }))
     for (const capacity::Bottleneck& network : simulated.short_networks) stop.networks.push_back(network.what);
 }
 
 /// What `simulate` reports without --max: the answer is no for all of it. Call it after the edges are added.
-void add_simulation(const failure::Simulation& simulation, failure::StopJudged& stop) {
+void add_simulation(const failure::Simulation& simulation, stops::StopJudged& stop) {
   if (simulation.quorum && !simulation.quorum->kept) stop.quorum = false;
   stop.holds = simulation.application.holds();
   for (const failure::DataQuorumAfter& quorum : simulation.quorums)
-    if (!quorum.kept && std::ranges::find(stop.needs.quorums, quorum.id) == stop.needs.quorums.end())
-      stop.needs.quorums.push_back(quorum.id);
+    if (!quorum.kept && std::ranges::find(stop.lost_quorums, quorum.id) == stop.lost_quorums.end())
+      stop.lost_quorums.push_back(quorum.id);
   for (const failure::GoalAfter& goal : simulation.goals)
     if (!goal.met && std::ranges::find(stop.edges, goal.why) == stop.edges.end())
       stop.broken.push_back(goal.goal + ": " + goal.why);
@@ -116,19 +116,20 @@ void add_simulation(const failure::Simulation& simulation, failure::StopJudged& 
 
 /// How much may be stopped on top of the failure, whether the failure itself may, and an order for all nodes.
 void judge_maintenance(const model::Cluster& cluster, const stackfile::Stack& stack, const failure::Failure& failure,
-                       std::string_view level, std::string_view leader, report::Simulated& simulated) {
-  failure::ServiceNeeds besides(cluster, stack, failure);
-  failure::ServiceNeeds needs(cluster, stack, failure::read_failure(cluster.topology, {}).failure);
-  simulated.maintenance = failure::largest_stop(cluster, failure, level, failure::kMaintenanceSteps, &besides);
+                       std::string_view level, const live::Swarm* swarm, report::Simulated& simulated) {
+  const migration::Side layout{simulated.file, cluster, stack, swarm};
+  const stops::StopCheck besides(layout, failure);
+  stops::StopCheck check(layout);
+  simulated.maintenance = stops::largest_stop(cluster, failure, level, stops::kMaintenanceSteps, &besides);
   const failure::FailureQuestion& asked = simulated.simulation.asked;
   if (!asked.fail.empty() || !asked.drain.empty()) {
-    simulated.stop = failure::judge_stop(cluster, failure, &needs);
-    simulated.stop->covered_by = failure::covering_goal(cluster, failure);
+    simulated.stop = stops::judge_stop(cluster, failure, check.outlook_of({.failure = &failure}));
+    simulated.stop->covered_by = stops::covering_goal(cluster, failure);
     simulated.stop->edges = broken_for_edges(cluster, simulated);
     add_simulation(simulated.simulation, *simulated.stop);
     if (simulated.forecast) add_forecast(simulated, *simulated.stop);
   } else if (asked.cut.empty()) {
-    simulated.order = failure::reboot_order(cluster, stack, &needs, leader);
+    simulated.order = stops::reboot_order(check, swarm != nullptr ? live::leader_of(*swarm) : "");
   }
 }
 
@@ -168,8 +169,7 @@ WhatIfAnswer simulate(std::string_view text, std::string_view file, const WhatIf
   if (!opened.dump || !live::nothing_runs(*opened.dump))
     judge_services(cluster, stack, failure.failure, question.seeds, simulated);
   if (!question.max.empty())
-    judge_maintenance(cluster, stack, failure.failure, question.max, opened.dump ? live::leader_of(*opened.dump) : "",
-                      simulated);
+    judge_maintenance(cluster, stack, failure.failure, question.max, opened.dump ? &*opened.dump : nullptr, simulated);
   const std::string repair = opened.dump ? live::why_repair_first(*opened.dump) : "";
   if (!repair.empty()) simulated.order.reset();  // it would count on managers that cannot come back
   if (simulated.forecast) rules::keep_in_place(opened.swarm_now, simulated.forecast->mend);

@@ -192,11 +192,8 @@ model::Topology Builder::build() {
 }
 
 /// Tasks that should run, on the nodes of the layout. Of the dump's nodes only the ids are known to tasks.
-std::vector<model::RunningTask> running_tasks(const Swarm& dump, const std::vector<std::string>& names,
-                                              const model::Topology& topology) {
-  std::map<std::string_view, model::NodeIndex> by_name, by_id;
-  for (const model::NodeIndex node : topology.nodes.indices()) by_name.emplace(topology.nodes[node].id, node);
-  for (std::size_t i = 0; i < dump.nodes.size(); ++i) by_id.emplace(dump.nodes[i].id, by_name.at(names[i]));
+std::vector<model::RunningTask> running_tasks(const Swarm& dump, const model::Topology& topology) {
+  const std::map<std::string, model::NodeIndex> by_id = nodes_by_id(dump, topology);
   std::vector<model::RunningTask> tasks;
   for (std::size_t i = 0; i < dump.services.size(); ++i) {
     const RunningService& service = dump.services[i];
@@ -239,6 +236,16 @@ std::string leader_of(const Swarm& dump) {
   return leader == dump.nodes.end() ? "" : node_names(dump)[static_cast<std::size_t>(leader - dump.nodes.begin())];
 }
 
+std::map<std::string, model::NodeIndex> nodes_by_id(const Swarm& dump, const model::Topology& topology) {
+  std::map<std::string, model::NodeIndex> by_name, by_id;
+  for (const model::NodeIndex node : topology.nodes.indices()) by_name.emplace(topology.nodes[node].id, node);
+  const std::vector<std::string> names = node_names(dump);
+  for (std::size_t i = 0; i < names.size(); ++i)
+    if (const auto found = by_name.find(names[i]); found != by_name.end())
+      by_id.emplace(dump.nodes[i].id, found->second);
+  return by_id;
+}
+
 bool nothing_runs(const Swarm& dump) {
   return shows_tasks(dump) && std::ranges::none_of(all_tasks(dump), [&](const Task* task) {
            const Node* node = dump.find_node(task->node);
@@ -266,7 +273,7 @@ model::Cluster make_cluster(const Swarm& dump, const Places& places) {
   cluster.services = services_of(dump, names);
   cluster.objects.volumes = dump.volumes;
   cluster.objects.networks = networks_of(dump);
-  live.tasks = running_tasks(dump, names, cluster.topology);
+  live.tasks = running_tasks(dump, cluster.topology);
   live.shows_tasks = shows_tasks(dump);
   return cluster;
 }

@@ -1,5 +1,6 @@
 #pragma once
 // Makes a layout of a running Swarm, so that every command can judge it like the layout of a spec.
+#include <map>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,9 @@ model::Cluster make_cluster(const Swarm& dump, const Places& places);
 /// For each node the name that docker takes for it: the host name if no other node has it and every shell takes it as
 /// it is; else the id.
 std::vector<std::string> node_names(const Swarm& dump);
+
+/// Maps the IDs of the nodes to those of the layout that have their names.
+std::map<std::string, model::NodeIndex> nodes_by_id(const Swarm& dump, const model::Topology& topology);
 
 /// That name of the manager that leads; empty if the dump does not say it.
 std::string leader_of(const Swarm& dump);

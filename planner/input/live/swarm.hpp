@@ -220,10 +220,20 @@ inline bool is_down(const Node& node) {
   return node.state == "down" || node.state == "disconnected";
 }
 
+/// Returns true if the node's agent answers the managers.
+inline bool is_ready(const Node& node) { return node.state.empty() ? !is_down(node) : node.state == "ready"; }
+
 /// Returns true if the node is Ready and Active, as far as the input shows that. A manager needs no vote for it.
 inline bool takes_tasks(const Node& node) {
-  const bool is_ready = node.state.empty() ? !is_down(node) : node.state == "ready" && !is_replaced(node);
-  return is_ready && (node.availability.empty() || node.availability == "active");
+  return is_ready(node) && !is_replaced(node) && (node.availability.empty() || node.availability == "active");
+}
+
+/// Returns true if the task runs on this node of it, and is meant to go on.
+inline bool is_up(const Task& task, const Node& node) { return task.is_running() && task.is_live() && is_ready(node); }
+
+/// Returns true if the task has a container on this node of it, or is about to get one.
+inline bool occupies(const Task& task, const Node& node) {
+  return task.is_placed() || ((task.phase() == TaskPhase::starting || task.is_running()) && is_ready(node));
 }
 
 /// Returns true if the task still runs, on a node that can say when it has stopped.

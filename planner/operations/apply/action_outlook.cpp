@@ -1,4 +1,3 @@
-// A task counts only while it runs. The evaluator also counts one that is starting, so its node is taken as drained.
 #include "planner/operations/apply/action_outlook.hpp"
 
 #include <fmt/format.h>
@@ -7,24 +6,35 @@
 #include <iterator>
 #include <utility>
 
-#include "planner/analysis/application/part_words.hpp"
-#include "planner/analysis/failure/application_after.hpp"
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/operations/apply/beyond_tasks.hpp"
 #include "planner/operations/apply/forced_updates.hpp"
 #include "planner/operations/apply/stores.hpp"
-#include "planner/operations/changes/migration_formats.hpp"
-#include "planner/operations/ordering/workload.hpp"
+#include "planner/operations/changes/harm_words.hpp"
 
 namespace planner::apply {
 namespace {
 
-using application::Part;
-using failure::ServiceMoves;
-using failure::ServiceRequirement;
+using stops::Harm;
+using stops::HarmKind;
 
-migration::NodeState after_change(migration::NodeState state, const NodeChange& change) {
+struct Step {
+  const Present& present;
+  const Evaluation& evaluation;
+  const Terms& terms;
+  const Action& action;
+  std::string nodes;  // their names, for messages
+};
+
+std::string names_of(const Present& present, const std::set<std::string>& node_ids) {
+  std::vector<std::string> names;
+  for (const std::string& id : node_ids)
+    if (const live::Node* node = present.find_node(id)) names.push_back(live::name_of(*node));
+  std::ranges::sort(names);
+  return text::enumerate(names);
+}
+
+stops::NodeState after_change(stops::NodeState state, const NodeChange& change) {
   for (const model::Availability each :
        {model::Availability::active, model::Availability::pause, model::Availability::drain})
     if (model::name_of(each) == change.availability) state.availability = each;
@@ -33,245 +43,110 @@ migration::NodeState after_change(migration::NodeState state, const NodeChange& 
   return state;
 }
 
-class OutlookFinder {
- public:
-  OutlookFinder(const Present& present, const Evaluation& evaluation, const Terms& terms, const Action& action)
-      : present_(present), evaluation_(evaluation), terms_(terms), action_(action) {
-    std::vector<std::string> names;
-    for (const std::string& id : action.nodes)
-      if (const live::Node* node = present.find_node(id)) names.push_back(live::name_of(*node));
-    std::ranges::sort(names);
-    nodes_ = text::enumerate(names);
-  }
-
-  Outlook find() {
-    if (action_.change)
-      add_effect(*action_.change);
-    else
-      outlook_.risks = risks_beyond_tasks(present_, evaluation_, terms_, action_.nodes);
-    for (const live::RunningService& service : present_.swarm.services)
-      if (loses_task(service)) add_service(service);
-    for (const Store& store : find_stores(present_, evaluation_)) add_store(store);
-    // The target of a migration may have services that are still to be deployed.
-    if (terms_.spec != nullptr && !action_.change && !outlook_.stopped.empty()) add_absent_services(*terms_.spec);
-    return std::move(outlook_);
-  }
-
- private:
-  void add_risk(std::string allow, std::string message, std::string fix) {
-    outlook_.risks.push_back({"", std::move(message), std::move(fix), {std::move(allow)}});
-  }
-
-  void add_effect(const NodeChange& change);
-  bool loses_task(const live::RunningService& service) const;
-  application::Outcome outcome_of(const Part& part, const std::vector<std::string>& services) const;
-  bool loses_last_replica(const ServiceMoves& moves) const;
-  void add_service(const live::RunningService& service);
-  bool loses_unmounted_data(const Part& part) const;
-  void add_data(const ServiceMoves& moves);
-  void add_restarts(const ServiceMoves& moves, const UpdateRules& rules);
-  void ask_for_update(const ServiceMoves& moves, const std::string& why);
-  void add_store(const Store& store);
-  void add_quorum(const Store& store, const Part& part);
-  void add_absent_services(const migration::Side& spec);
-
-  const Present& present_;
-  const Evaluation& evaluation_;
-  const Terms& terms_;
-  const Action& action_;
-  std::string nodes_;  // their names, for messages
-  migration::Effect effect_;
-  Outlook outlook_;
-};
-
-/// No option accepts what the steps of a migration leave out.
-void OutlookFinder::add_effect(const NodeChange& change) {
-  const auto node = evaluation_.node_with_id.find(*action_.nodes.begin());
-  if (node == evaluation_.node_with_id.end() || present_.swarm.services.empty()) return;
-  const migration::Side now = evaluation_.side();
-  const migration::Hosts all = migration::match_hosts(now, *terms_.spec);
-  const auto found = std::ranges::find(all.hosts, std::optional(node->second), &migration::Host::from);
+/// A change is checked as the first step of a migration from the Swarm as it is now.
+stops::Outlook check_stop(const Evaluation& evaluation, const Terms& terms, const Action& action) {
+  std::vector<model::NodeIndex> nodes;
+  for (const auto& [id, node] : evaluation.node_with_id)
+    if (action.nodes.contains(id)) nodes.push_back(node);
+  if (nodes.empty()) return {};
+  if (!action.change) return evaluation.check->outlook_of({nodes});
+  const migration::Side now = evaluation.side();
+  const migration::Hosts all = migration::match_hosts(now, *terms.spec);
+  const auto found = std::ranges::find(all.hosts, std::optional(nodes.front()), &migration::Host::from);
   const auto host = static_cast<std::size_t>(found - all.hosts.begin());
-  const migration::Workload workload(now, *terms_.spec, all);
-  effect_ = workload.effect(host, after_change(workload.state(host), change));
-  if (effect_.harms_a_part())
-    outlook_.risks.push_back({"", fmt::format("{} cannot be changed, because {}.", nodes_, changes::harm_of(effect_)),
-                              "Move these services and their data to nodes that stay, or remove them."});
-  if (workload.state(host).availability == model::Availability::drain)
-    for (const std::string& name : effect_.data)
-      add_risk("data:" + name, fmt::format("{} may have left its data on {}.", name, nodes_), "First save that data.");
-  for (const std::string& name : effect_.starting_empty)
-    add_risk("data:" + name,
-             fmt::format("{} waits for the node with its data, and would start empty on {}.", name, nodes_),
-             "Bring that node back, or first copy the data.");
-  for (const std::string& name : effect_.sealed)
-    add_risk(name, fmt::format("A new task of {} may stay sealed.", name),
-             "First see that a task on another node serves.");
+  const stops::SwarmCopy copy(now, now, *terms.spec, all.hosts);
+  return stops::StopCheck(copy).outlook_of(
+      {.change = stops::Change{host, after_change(copy.state(host), *action.change)}});
 }
 
-bool OutlookFinder::loses_task(const live::RunningService& service) const {
-  const auto is_hit = [&](const live::Task& task) {
-    if (!action_.nodes.contains(task.node) || !occupies_node(present_, task)) return false;
-    if (!action_.change || action_.drains()) return true;
-    const migration::NodeState next =
-        after_change({live::attributes_of(*present_.swarm.find_node(task.node))}, *action_.change);
-    return !docker::may_run(next.attributes, docker::read_placement(service.constraints).constraints);
-  };
-  return std::ranges::any_of(service.tasks, is_hit);
+bool needs_consent(const Harm& harm, const stops::Outlook& found, const Terms& terms) {
+  // A member gets its data back from the others, as long as they are tested and keep their majority.
+  if (harm.kind == HarmKind::data_unmounted && harm.weight == stops::Weight::remark)
+    return terms.allows("unchecked:" + harm.detail) || terms.allows("quorum:" + harm.detail);
+  // The last replica says the same, unless the service stops wherever that runs.
+  const bool stops_anywhere =
+      harm.outcome.cause == application::Cause::server || harm.outcome.cause == application::Cause::partition;
+  if (harm.is_outage_of(application::PartKind::service) && !stops_anywhere)
+    for (const Harm& other : found.harms)
+      if (other.kind == HarmKind::last_replica && other.part->id == harm.part->id) return false;
+  // `labels` sees one step of several, and so leaves out the refusals. A quorum must hold at each.
+  return harm.weight == stops::Weight::consent ||
+         (harm.weight == stops::Weight::refusal && harm.is_outage_of(application::PartKind::quorum));
 }
 
-application::Outcome OutlookFinder::outcome_of(const Part& part, const std::vector<std::string>& services) const {
-  std::set<std::string> without_tasks = action_.nodes;
-  for (const std::string& name : services)
-    for (const live::Task& task : present_.swarm.find_service(name)->tasks)
-      if (task.is_live() && !is_up(present_, task)) without_tasks.insert(task.node);
-  failure::Failure failure = failure::read_failure(evaluation_.cluster().topology, {}).failure;
-  for (const auto& [id, node] : evaluation_.node_with_id) {
-    if (without_tasks.contains(id)) failure.drained[node] = true;
-    if (action_.nodes.contains(id) && !action_.change) failure.down[node] = true;
-  }
-  const application::Application& application = evaluation_.application;
-  return application::outcome_of(application, part, failure::loss_of(evaluation_.cluster(), application, failure));
-}
-
-/// The tasks of the same service in other zones count too.
-bool OutlookFinder::loses_last_replica(const ServiceMoves& moves) const {
-  if (moves.requirement == ServiceRequirement::optional) return false;
-  if (moves.requirement == ServiceRequirement::member && evaluation_.application.parts[moves.part].is_member())
-    return false;
-  const auto stays_up = [&](const live::Task& task) {
-    return is_up(present_, task) && !action_.nodes.contains(task.node);
-  };
-  return std::ranges::none_of(evaluation_.moves, [&](const ServiceMoves& each) {
-    const live::RunningService* service = each.part == moves.part ? present_.swarm.find_service(each.name) : nullptr;
-    return service != nullptr && std::ranges::any_of(service->tasks, stays_up);
-  });
-}
-
-void OutlookFinder::add_service(const live::RunningService& service) {
-  const std::string& name = service.name;
-  outlook_.stopped.insert(name);
-  const ServiceMoves* found = evaluation_.moves_of(name);
-  if (found == nullptr || found->requirement == ServiceRequirement::job) {
-    add_risk(name, fmt::format("A run of {} on {} would be stopped.", name, nodes_), "Wait until it has ended.");
-    return;
-  }
-  ServiceMoves moves = *found;
-  if (std::ranges::count(effect_.data, name) > 0) moves.moves_freely = moves.updatable = false;
-  const UpdateRules rules(present_, terms_, service, moves);
-  add_data(moves);
-  add_restarts(moves, rules);
-
-  const bool is_last = loses_last_replica(moves);
-  const bool could_move = action_.moves_first && is_last && !terms_.allows(name) && rules.could_move_last_replicas();
-  const std::string why = fmt::format("{} has no running replica outside {}", name, nodes_);
-  if (could_move && !rules.may_force())
-    ask_for_update(moves, why);
-  else if (is_last && !could_move)
-    add_risk(name, why + ", so it would be interrupted.", "Give it a replica on another node, if it can have one.");
-  if ((could_move && rules.may_force()) || (action_.moves_first && rules.moves_to_spare_restarts()))
-    outlook_.moves_first.push_back(rules.update());
-}
-
-/// A member gets its data back from the others, as long as they are tested and keep their majority.
-bool OutlookFinder::loses_unmounted_data(const Part& part) const {
-  if (!part.quorum) return part.service.data.unmounted;
-  const model::DataQuorum& quorum = evaluation_.cluster().quorums[*part.quorum];
-  return (part.service.data.unmounted || part.keeps_data_in_memory()) &&
-         quorum.replication != model::Replication::no_data &&
-         (terms_.allows("unchecked:" + quorum.id) || terms_.allows("quorum:" + quorum.id));
-}
-
-void OutlookFinder::add_data(const ServiceMoves& moves) {
-  if (loses_unmounted_data(evaluation_.application.parts[moves.part]))
-    add_risk("data:" + moves.name,
-             fmt::format("{} has its data in no mount, so it would lose it with its task on {}.", moves.name, nodes_),
-             "Save the data, and mount a volume for it.");
-  if (action_.change ? moves.moves_freely : !moves.may_be_misplaced()) return;
-  add_risk("data:" + moves.name,
-           fmt::format("A task of {} would leave its {} behind on {}.", moves.name,
-                       moves.has_data || std::ranges::count(effect_.data, moves.name) > 0 ? "data" : "vote", nodes_),
-           action_.change ? "First move it to a node that stays."
-                          : "First pin it to its node, so that it waits until the node is back.");
-}
-
-void OutlookFinder::add_restarts(const ServiceMoves& moves, const UpdateRules& rules) {
-  if (!moves.few_restarts) return;
-  if (!moves.updatable && !rules.can_restart()) {
-    if (moves.no_restarts)
-      add_risk(moves.name, fmt::format("Swarm would not replace the task of {} on {}.", moves.name, nodes_),
-               "Give it the restart condition any.");
-  } else if (action_.moves_first && moves.replicas > 1 && moves.requirement != ServiceRequirement::optional &&
-             !rules.may_force_for_restarts()) {
-    ask_for_update(moves,
-                   fmt::format("The restart policy of {} may leave a drained task without a replacement", moves.name));
-  }
-}
-
-void OutlookFinder::ask_for_update(const ServiceMoves& moves, const std::string& why) {
+Problem consent_to_update(const failure::ServiceMoves& moves, const std::string& why) {
   const bool is_single = moves.replicas == 1;
-  add_risk("update:" + moves.name,
-           fmt::format("{}. A forced update could move its tasks first, but may interrupt it, because it has {}.", why,
-                       is_single ? "no health check" : "neither a health check nor an update delay"),
-           is_single ? "Add a health check." : "Add one of them.");
+  return {"",
+          fmt::format("{}. A forced update could move its tasks first, but may interrupt it, because it has {}.", why,
+                      is_single ? "no health check" : "neither a health check nor an update delay"),
+          is_single ? "Add a health check." : "Add one of them.",
+          {"update:" + moves.name}};
 }
 
-void OutlookFinder::add_store(const Store& store) {
-  const auto is_stopped = [&](const std::string& service) { return outlook_.stopped.contains(service); };
+/// Adds the update that moves the tasks before the drain, or asks for consent to it. Returns true if that spares the
+/// last replica of the service.
+bool add_forced_update(const Step& step, const stops::Outlook& found, const std::string& name, Outlook& outlook) {
+  const failure::ServiceMoves* moves = step.evaluation.moves_of(name);
+  const live::RunningService* service = step.present.swarm.find_service(name);
+  if (!step.action.moves_first || moves == nullptr || service == nullptr ||
+      found.find(HarmKind::data_left, name) != nullptr)
+    return false;
+  const UpdateRules rules(step.present, step.terms, *service, *moves);
+  if (moves->few_restarts && moves->replicas > 1 && (moves->updatable || moves->can_restart()) &&
+      moves->requirement != failure::ServiceRequirement::optional && !rules.may_force_for_restarts())
+    outlook.risks.push_back(consent_to_update(
+        *moves, fmt::format("The restart policy of {} may leave a drained task without a replacement", name)));
+  const bool can_spare = found.find(HarmKind::last_replica, name) != nullptr && !step.terms.allows(name) &&
+                         rules.could_move_last_replicas();
+  if (can_spare && !rules.may_force())
+    outlook.risks.push_back(
+        consent_to_update(*moves, fmt::format("{} has no running replica outside {}", name, step.nodes)));
+  if ((can_spare && rules.may_force()) || rules.moves_to_spare_restarts())
+    outlook.moves_first.push_back(rules.update());
+  return can_spare;
+}
+
+void add_members_to_test(const Step& step, const Store& store, Outlook& outlook) {
+  const auto is_stopped = [&](const std::string& service) { return outlook.stopped.contains(service); };
   const auto is_taken = [&](const Member& member) {
-    return action_.nodes.contains(member.node) &&
-           (member.service.empty() ? !action_.change : is_stopped(member.service));
+    return step.action.nodes.contains(member.node) &&
+           (member.service.empty() ? !step.action.change : is_stopped(member.service));
   };
   const auto taken = std::ranges::count_if(store.members, is_taken);
   if (taken == 0 && std::ranges::none_of(store.services, is_stopped)) return;
-  if (taken > 1) outlook_.takes_several_members = true;
-  if (store.part != nullptr) add_quorum(store, *store.part);
-  if (terms_.allows("unchecked:" + store.id)) return;
+  if (taken > 1) outlook.takes_several_members = true;
+  if (step.terms.allows("unchecked:" + store.id)) return;
   for (const Member& member : store.members) {
     if (is_taken(member)) continue;
-    if (member.test != nullptr || terms_.has_check)
-      outlook_.others.push_back(member);
+    if (member.test != nullptr || step.terms.has_test)
+      outlook.others.push_back(member);
     else
-      add_risk("unchecked:" + store.id,
-               fmt::format("Swarm does not show whether the other members of {} have caught up, so it may stop or lose "
-                           "writes without {}.",
-                           store.id, nodes_),
-               "Pass --check COMMAND, with a command that succeeds on a machine once its member has caught up.");
+      outlook.risks.push_back(
+          {"",
+           fmt::format("Swarm does not show whether the other members of {} have caught up, so it may stop or lose "
+                       "writes without {}.",
+                       store.id, step.nodes),
+           "Pass --ready COMMAND, with a command that succeeds on a machine once its member has caught up.",
+           {"unchecked:" + store.id}});
   }
 }
 
-void OutlookFinder::add_quorum(const Store& store, const Part& part) {
-  const application::Outcome outcome = outcome_of(part, store.services);
-  const char* fix = "Start its other members first.";
-  if (outcome.left < part.members.needs)
-    add_risk("quorum:" + store.id,
-             fmt::format("Without {}, {} would keep {} of its {} members, and it needs {}.", nodes_, store.id,
-                         outcome.left, part.members.total, part.members.needs),
-             fix);
-  else if (!outcome.promised() && outcome.cause != application::Cause::no_managers)
-    add_risk("quorum:" + store.id,
-             fmt::format("Without {}, {} may stop: {}.", nodes_, store.id, application::why_it_stops({&part, outcome})),
-             "This shows what would keep it up: swarmplan report --live");
-  else if (part.basis.assumed && outcome.left - part.members.unseen < part.members.needs)
-    add_risk("unseen:" + store.id,
-             fmt::format("Without {}, {} needs a member that its settings name, and that does not run in this Swarm.",
-                         nodes_, store.id),
-             "If that member runs elsewhere, declare the quorum with all its members under [quorums] in the spec.");
-}
-
 /// The service may run under another name, and so without what the spec declares about it.
-void OutlookFinder::add_absent_services(const migration::Side& spec) {
+void add_absent_services(const Step& step, Outlook& outlook) {
+  const migration::Side& spec = *step.terms.spec;
   std::set<std::string> members;
   for (const model::DataQuorum& quorum : spec.cluster.quorums)
     if (!quorum.assumed) members.insert(quorum.services.begin(), quorum.services.end());
   for (const model::Service& service : spec.cluster.services) {
     const std::string name = model::name_in_swarm(spec.cluster, service.name);
     const bool is_declared = members.contains(service.name) || !service.label(model::kDataLabel).empty();
-    if (is_declared && present_.swarm.find_service(name) == nullptr)
-      add_risk("missing:" + name,
-               fmt::format("The Swarm has no service {}, so what {} declares about its data has no effect.", name,
-                           spec.file),
-               "Deploy it, or correct the name of the stack in the spec.");
+    if (is_declared && step.present.swarm.find_service(name) == nullptr)
+      outlook.risks.push_back(
+          {"",
+           fmt::format("The Swarm has no service {}, so what {} declares about its data has no effect.", name,
+                       spec.file),
+           "Deploy it, or correct the name of the stack in the spec.",
+           {"missing:" + name}});
   }
 }
 
@@ -285,7 +160,26 @@ bool is_up(const Present& present, const Member& member) {
 }
 
 Outlook find_outlook(const Present& present, const Evaluation& evaluation, const Terms& terms, const Action& action) {
-  return OutlookFinder(present, evaluation, terms, action).find();
+  const stops::Outlook found = check_stop(evaluation, terms, action);
+  const Step step{present, evaluation, terms, action, names_of(present, action.nodes)};
+  Outlook outlook{.stopped = {found.stopped.begin(), found.stopped.end()}};
+  if (found.is_refused())
+    outlook.risks.push_back({"",
+                             fmt::format("{} cannot be changed, because {}.", step.nodes, changes::why_refused(found)),
+                             "Move these services and their data to nodes that stay, or remove them."});
+  std::set<std::string> moved;
+  for (const std::string& service : found.stopped)
+    if (add_forced_update(step, found, service, outlook)) moved.insert(service);
+  for (const Harm& harm : found.harms) {
+    if (!needs_consent(harm, found, terms) || (harm.kind == HarmKind::last_replica && moved.contains(harm.name)))
+      continue;
+    changes::HarmWords words = changes::words_of(harm, step.nodes, action.change.has_value());
+    outlook.risks.push_back({"", std::move(words.sentence), std::move(words.fix), {std::move(words.allow)}});
+  }
+  for (const Store& store : find_stores(present, evaluation)) add_members_to_test(step, store, outlook);
+  // The target of a migration may have services that are still to be deployed.
+  if (terms.spec != nullptr && !action.change && !outlook.stopped.empty()) add_absent_services(step, outlook);
+  return outlook;
 }
 
 std::vector<Member> members_on(const Present& present, const Evaluation& evaluation, const Terms& terms,

@@ -1,5 +1,5 @@
-// Asks the evaluator what an action would do to the Swarm as it is now. This is the only place that decides whether
-// `migrate --apply` or `maintain --apply` may stop a task or a vote.
+// Says what --apply must do about an action: which harms of the StopCheck need the user's consent, which forced updates
+// avoid one, and which members of a replicated store must have caught up first.
 #pragma once
 
 #include <set>
@@ -28,7 +28,7 @@ struct Member {
   std::string store, node;  // `node` is an ID
   /// These are empty for a member that runs directly on its node.
   std::string service = {}, task = {}, container = {};
-  /// If this is null, the commands of --check are its test.
+  /// If this is null, the commands of --ready are its test.
   const MemberTest* test = nullptr;
 
   bool operator==(const Member&) const = default;

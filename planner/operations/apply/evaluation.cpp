@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "planner/analysis/failure/application_after.hpp"
 #include "planner/commands/pipeline/find_hazards.hpp"
 #include "planner/input/live/live_cluster.hpp"
 #include "planner/operations/steps/beside_spec.hpp"
@@ -34,16 +33,6 @@ pipeline::Opened open_present(const Present& present, const Terms& terms, const 
   count_as_one_node(to_drain, swarm);
   if (terms.spec == nullptr) return pipeline::open_dump(std::move(swarm), terms.inputs);
   return pipeline::open_beside_spec(std::move(swarm), terms.spec->cluster, terms.inputs);
-}
-
-std::map<std::string, model::NodeIndex> nodes_by_id(const live::Swarm& dump, const model::Topology& topology) {
-  std::map<std::string, model::NodeIndex> by_name, by_id;
-  for (const model::NodeIndex node : topology.nodes.indices()) by_name.emplace(topology.nodes[node].id, node);
-  const std::vector<std::string> names = live::node_names(dump);
-  for (std::size_t i = 0; i < names.size(); ++i)
-    if (const auto found = by_name.find(names[i]); found != by_name.end())
-      by_id.emplace(dump.nodes[i].id, found->second);
-  return by_id;
 }
 
 }  // namespace
@@ -83,11 +72,11 @@ std::unique_ptr<const Evaluation> evaluate(const Present& present, const Terms& 
   pipeline::Opened& opened = evaluation->opened;
   if (!opened.cluster || !opened.dump) return evaluation;
   model::Cluster& cluster = *opened.cluster;
-  evaluation->node_with_id = nodes_by_id(*opened.dump, cluster.topology);
+  evaluation->node_with_id = live::nodes_by_id(*opened.dump, cluster.topology);
   evaluation->stack = stackfile::make_stack(cluster);
   pipeline::find_hazards_of_stops(cluster, evaluation->stack, terms.inputs);
-  evaluation->application = failure::find_application(cluster, evaluation->stack);
-  evaluation->moves = failure::find_service_moves(cluster, evaluation->stack, evaluation->application);
+  evaluation->check = std::make_unique<const stops::StopCheck>(evaluation->side(), terms.spec);
+  evaluation->moves = evaluation->check->moves();
   for (failure::ServiceMoves& service : evaluation->moves)
     service.name = stackfile::deployed_name(evaluation->stack.name, service.name);
   return evaluation;

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "planner/analysis/failure/service_moves.hpp"
 #include "planner/analysis/migration/hosts.hpp"
+#include "planner/analysis/stops/stop_check.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/operations/apply/present.hpp"
 #include "planner/operations/deploy/request.hpp"
@@ -25,7 +25,7 @@ struct Terms {
   model::InputFiles inputs = {};
   /// It has no stacks, but the values of --allow and the facts of the spec, for the guards that a deploy has too.
   deploy::Request request = {};
-  bool has_check = false;  // --check is given
+  bool has_test = false;  // --ready is given
 
   bool allows(const std::string& what) const { return request.allowed.contains(what); }
 };
@@ -40,7 +40,7 @@ std::vector<Problem> problems_of(const std::vector<text::Finding>& errors);
 struct Evaluation {
   pipeline::Opened opened;
   stackfile::Stack stack = {};
-  application::Application application = {};
+  std::unique_ptr<const stops::StopCheck> check = {};
   /// The services have their names in the Swarm.
   std::vector<failure::ServiceMoves> moves = {};
   std::map<std::string, model::NodeIndex> node_with_id = {};
@@ -48,6 +48,7 @@ struct Evaluation {
   /// Returns false if the Swarm cannot be evaluated. `opened.errors` then says why, and the other fields are empty.
   bool is_valid() const { return opened.cluster && opened.dump; }
   const model::Cluster& cluster() const { return opened.cluster.value(); }
+  const application::Application& application() const { return check->application(); }
   migration::Side side() const { return {"swarm", cluster(), stack, &opened.dump.value()}; }
   const failure::ServiceMoves* moves_of(const std::string& service) const;
 };

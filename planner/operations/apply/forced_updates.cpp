@@ -7,9 +7,7 @@ bool UpdateRules::can_move_all() const {
   return moves_.updatable && !service_.is_paused() && !service_.is_rolling() && count_.up == count_.wanted;
 }
 
-bool UpdateRules::could_move_last_replicas() const {
-  return can_move_all() && (moves_.replicas > 1 || moves_.starts_first);
-}
+bool UpdateRules::could_move_last_replicas() const { return can_move_all() && moves_.can_move_without_gap(); }
 
 bool UpdateRules::may_force() const { return moves_.waits_for_tasks() || terms_.allows("update:" + moves_.name); }
 
@@ -19,13 +17,9 @@ bool UpdateRules::moves_to_spare_restarts() const {
   return moves_.few_restarts && can_move_all() && (moves_.replicas == 1 || may_force_for_restarts());
 }
 
-/// The update stops a task that runs before it fills the empty slot, so it needs two others.
-bool UpdateRules::can_restart() const {
-  return moves_.replicas == 1 || (moves_.replicas > 2 && moves_.interchangeable);
-}
-
 bool UpdateRules::must_restart() const {
-  if (!moves_.few_restarts || count_.lost == 0 || !can_restart() || service_.is_paused() || service_.is_rolling())
+  if (!moves_.few_restarts || count_.lost == 0 || !moves_.can_restart() || service_.is_paused() ||
+      service_.is_rolling())
     return false;
   if (moves_.replicas > 1) return count_.up > 1 && may_force_for_restarts();
   return !moves_.may_be_misplaced() || terms_.allows("data:" + moves_.name);

@@ -26,9 +26,7 @@ class UpdateRules {
   bool may_force_for_restarts() const;
   /// Returns true if an update is to move the tasks, because Swarm might not replace them after a drain.
   bool moves_to_spare_restarts() const;
-  /// Returns true if an update can bring back a task that Swarm has not replaced.
-  bool can_restart() const;
-  /// Returns true if the service has such a task now, and the update is safe.
+  /// Returns true if Swarm has not replaced a task, and an update can safely bring it back.
   bool must_restart() const;
   bool may_spread() const;
 

@@ -178,7 +178,7 @@ std::set<std::string> stopped_by(const Present& present, const LabelStep& step) 
 
 std::vector<Problem> risks_for_tasks(const Present& present, const Terms& terms, const std::vector<LabelStep>& steps) {
   Terms with_tests = terms;
-  with_tests.has_check = true;  // The outlook then lists all members, and does not ask for --check.
+  with_tests.has_test = true;  // The outlook then lists all members, and does not ask for --ready.
   std::unique_ptr<const Evaluation> evaluation;
   std::vector<Problem> risks;
   for (const LabelStep& step : steps) {

@@ -50,10 +50,10 @@ class TargetFinder {
 
  private:
   void refuse(std::string message) {
-    found_.problems.push_back({"", std::move(message),
-                               "Start the nodes that are down, join new ones with swarmplan migrate --apply, or remove "
-                               "them from the spec. docker node rm removes "
-                               "a node that has left for good."});
+    found_.problems.push_back(
+        {"", std::move(message),
+         "Join new nodes with swarmplan migrate --apply, or remove them from the spec. docker node rm "
+         "removes a node that has left for good."});
   }
 
   std::string title_of(model::PoolIndex index) const {
@@ -67,7 +67,8 @@ class TargetFinder {
     const std::vector<std::string>&ready = ready_[name], &gone = gone_[name];
     ids_[running.name] = node.id;
     if (!is_ready(node))
-      refuse(fmt::format("No Ready node has the host name {} ({}).", name, text::enumerate(gone_[node.hostname])));
+      found_.notes.push_back(fmt::format("{} is not Ready ({}). It gets its labels all the same.", name,
+                                         text::enumerate(gone_[node.hostname])));
     else if (ready.size() > 1)
       refuse(fmt::format("{} Ready nodes have the host name {} ({}).", ready.size(), name, text::enumerate(ready)));
     else if (!gone.empty())

@@ -14,9 +14,9 @@ namespace planner::apply {
 using LabelChanges = std::map<std::string, NodeChange>;
 
 struct LabelTargets {
-  int count = 0;  // The spec knows so many Ready nodes.
+  int count = 0;  // The spec knows so many nodes of the Swarm.
   LabelChanges changes = {};
-  /// Each says that a node of the spec does not match exactly one Ready node, or that a node matches several pools.
+  /// Each says that a node of the spec matches no node or several Ready ones, or that a node matches several pools.
   std::vector<Problem> problems = {};
   std::vector<std::string> notes = {};
 };

@@ -32,7 +32,7 @@ const live::Node* Present::find_node(const std::string& name) const {
 
 bool Present::is_ready(const std::string& node_id) const {
   const live::Node* node = node_id.empty() ? nullptr : find_node(node_id);
-  return node != nullptr && apply::is_ready(*node);
+  return node != nullptr && live::is_ready(*node);
 }
 
 std::optional<Present> read_present(const live::SwarmAnswers& answers) {
@@ -43,12 +43,13 @@ std::optional<Present> read_present(const live::SwarmAnswers& answers) {
 }
 
 bool is_up(const Present& present, const live::Task& task) {
-  return task.is_running() && task.is_live() && present.is_ready(task.node);
+  const live::Node* node = task.node.empty() ? nullptr : present.find_node(task.node);
+  return node != nullptr && live::is_up(task, *node);
 }
 
 bool occupies_node(const Present& present, const live::Task& task) {
-  const bool has_container = task.phase() == live::TaskPhase::starting || task.is_running();
-  return task.is_placed() || (has_container && present.is_ready(task.node));
+  const live::Node* node = task.node.empty() ? nullptr : present.find_node(task.node);
+  return node != nullptr && live::occupies(task, *node);
 }
 
 TaskCount count_tasks(const Present& present, const live::RunningService& service) {

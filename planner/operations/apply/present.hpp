@@ -24,7 +24,6 @@ struct Present {
 /// Returns nullopt if an answer is not what a manager gives.
 std::optional<Present> read_present(const live::SwarmAnswers& answers);
 
-inline bool is_ready(const live::Node& node) { return node.state == "ready"; }
 inline bool can_vote(const live::Node& node) { return node.manager && node.manager->reachability == "reachable"; }
 
 /// The tasks of one service, whatever their spec.

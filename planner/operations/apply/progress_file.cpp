@@ -4,6 +4,8 @@
 #include <charconv>
 #include <sstream>
 
+#include "planner/base/text/sha256.hpp"
+
 namespace planner::apply {
 
 void MaintenanceProgress::remember(const std::string& key, const std::string& value) {
@@ -12,6 +14,8 @@ void MaintenanceProgress::remember(const std::string& key, const std::string& va
     task = value;
   } else if (key == "swarm") {
     swarm = value;
+  } else if (key == "commands") {
+    commands = value;
   } else if (kind == "was") {
     nodes[name] = {.was = value};
     if (std::ranges::count(unfinished, name) == 0) unfinished.push_back(name);
@@ -32,6 +36,12 @@ void MaintenanceProgress::remember(const std::string& key, const std::string& va
   }
 }
 
+bool MaintenanceProgress::has_worked() const {
+  return nodes.size() > unfinished.size() || std::ranges::any_of(nodes, [](const auto& each) {
+           return !each.second.worked.empty() || !each.second.boot.empty();
+         });
+}
+
 bool MaintenanceProgress::is_of(const std::string& release, bool reboots) const {
   const bool is_checksum = !task.empty() && task.find_first_not_of("0123456789 ") == std::string::npos;
   if (task != "maintain:" + release && !is_checksum) return false;
@@ -39,6 +49,13 @@ bool MaintenanceProgress::is_of(const std::string& release, bool reboots) const 
     const NodeProgress& node = each.second;
     return node.boot.empty() ? node.worked.empty() || !reboots : reboots;
   });
+}
+
+std::string digest_of_commands(const std::vector<std::string>& befores, const std::vector<std::string>& runs) {
+  std::string all;
+  for (const std::string& command : befores) all += "--before " + command + '\0';
+  for (const std::string& command : runs) all += "--run " + command + '\0';
+  return text::sha256_in_base64(all);
 }
 
 MaintenanceProgress read_progress_file(std::string_view text) {

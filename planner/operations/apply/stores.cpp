@@ -39,11 +39,8 @@ std::vector<Store> find_stores(const Present& present, const Evaluation& evaluat
     stores.push_back({quorum.id});
     add_hosts(present, evaluation, quorum, stores.back());
   }
-  for (const Part& part : evaluation.application.parts)
-    if (part.kind == application::PartKind::quorum && part.quorum && !quorums[*part.quorum].suspected)
-      stores[*part.quorum].part = &part;
   for (const failure::ServiceMoves& service : evaluation.moves) {
-    const Part& part = evaluation.application.parts[service.part];
+    const Part& part = evaluation.application().parts[service.part];
     if (const std::optional<std::size_t> quorum = part.quorum ? part.quorum : part.uncertainties.suspected) {
       if (!quorums[*quorum].separate) add_tasks(present, service.name, stores[*quorum]);
     } else if (service.sealed && part.members.total > 1) {

@@ -11,8 +11,6 @@ namespace planner::apply {
 /// A data quorum, tasks that seem to form one, or a service whose tasks must be unsealed.
 struct Store {
   std::string id;
-  /// This part of the application says how many members are needed. It is null if that is not known.
-  const application::Part* part = nullptr;
   std::vector<std::string> services = {};
   /// The list has the tasks that run, and the members that run directly on a node.
   std::vector<Member> members = {};

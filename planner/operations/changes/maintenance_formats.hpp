@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "planner/analysis/application/application.hpp"
-#include "planner/analysis/failure/reboot_order.hpp"
 #include "planner/analysis/failure/service_moves.hpp"
 #include "planner/analysis/migration/hosts.hpp"
+#include "planner/analysis/stops/reboot_order.hpp"
 #include "planner/operations/ordering/upgrade.hpp"
 #include "planner/output/languages/languages.hpp"
 #include "planner/output/report/story/story.hpp"
@@ -21,7 +21,7 @@ struct PlannedMaintenance {
   /// The layout describes the Swarm to maintain: its nodes, its services and the name of the input file.
   const migration::Side& layout;
   /// In an upgrade, the batches omit the nodes that already run the target release.
-  failure::RebootOrder order;
+  stops::RebootOrder order;
   /// The application lists the parts that must keep working, such as each service and the managers.
   application::Application application;
   /// The list says how the tasks of each service can move.
@@ -54,6 +54,6 @@ report::Section single_copy_section(const PlannedMaintenance& maintained);
 std::vector<std::string> maintenance_notes(const PlannedMaintenance& maintained);
 
 /// Returns the names of the nodes in one batch of `maintained.order`.
-std::vector<std::string> names_in(const PlannedMaintenance& maintained, const failure::RebootBatch& batch);
+std::vector<std::string> names_in(const PlannedMaintenance& maintained, const stops::RebootBatch& batch);
 
 }  // namespace planner::changes

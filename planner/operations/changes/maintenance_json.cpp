@@ -29,12 +29,12 @@ Json risks_json(const std::vector<migration::EngineRisk>& risks, const std::vect
 
 JsonText emit_maintenance_json(const PlannedMaintenance& maintained) {
   Json json{{"batches", Json::array()}, {"after_each", Json::array()}, {"upgrade", nullptr}};
-  for (const failure::RebootBatch& batch : maintained.order.batches)
+  for (const stops::RebootBatch& batch : maintained.order.batches)
     json["batches"].push_back({{"nodes", names_in(maintained, batch)},
                                {"quorum", batch.quorum},
                                {"services", batch.services},
                                {"goals", batch.goals},
-                               {"quorums", batch.needs.quorums},
+                               {"quorums", batch.outlook.lost_quorums()},
                                {"effects", report::batch_effects(maintained.application, batch)}});
   for (const failure::ForceUpdate& update : maintained.order.spread_again)
     json["after_each"].push_back(failure::command_of(update));

@@ -70,11 +70,12 @@ Section upgrade_verdict(const PlannedMaintenance& maintained) {
 
 /// Returns the deployed names of the services that may have all their replicas on the nodes of the batch, and that a
 /// forced update can move.
-std::vector<std::string> gathered_on(const PlannedMaintenance& maintained, const failure::RebootBatch& batch) {
+std::vector<std::string> gathered_on(const PlannedMaintenance& maintained, const stops::RebootBatch& batch) {
   std::vector<std::string> names;
-  if (batch.needs.interrupted.empty()) return names;
+  const std::vector<std::string> interrupted = batch.outlook.interrupted();
+  if (interrupted.empty()) return names;
   for (const failure::ServiceMoves& service : maintained.moves)
-    if (service.updatable && service.waits_for_tasks() && std::ranges::count(batch.needs.interrupted, service.name) > 0)
+    if (service.updatable && service.waits_for_tasks() && std::ranges::count(interrupted, service.name) > 0)
       names.push_back(stackfile::deployed_name(maintained.layout.stack.name, service.name));
   return names;
 }
@@ -83,7 +84,7 @@ Section batches_section(const PlannedMaintenance& maintained) {
   const model::Topology& topology = maintained.layout.cluster.topology;
   Section section{"Order", {}};
   int number = 0;
-  for (const failure::RebootBatch& batch : maintained.order.batches) {
+  for (const stops::RebootBatch& batch : maintained.order.batches) {
     const model::NodeIndex first = batch.nodes.front();
     const model::PlaceIndex place = model::place_of(topology, first);
     const std::string& zone = topology.places[model::ancestor(topology, place, model::Level::zone).value_or(place)].id;
@@ -239,7 +240,7 @@ void add_service_notes(const PlannedMaintenance& maintained, std::vector<std::st
 
 }  // namespace
 
-std::vector<std::string> names_in(const PlannedMaintenance& maintained, const failure::RebootBatch& batch) {
+std::vector<std::string> names_in(const PlannedMaintenance& maintained, const stops::RebootBatch& batch) {
   std::vector<std::string> names;
   for (const model::NodeIndex node : batch.nodes) names.push_back(maintained.layout.cluster.topology.nodes[node].id);
   return names;
@@ -269,7 +270,7 @@ std::vector<std::string> maintenance_notes(const PlannedMaintenance& maintained)
     if (quorum.counts_members()) quorums.push_back(quorum.id);
   add_note(quorums,
            "Swarm sees that a member of {} runs, but not that it has caught up. --apply tests that for swarmplan's "
-           "recipes. For any other cluster, it needs a test: pass --check COMMAND.",
+           "recipes. For any other cluster, it needs a test: pass --ready COMMAND.",
            notes);
   if (!maintained.knows_services()) notes.emplace_back("The services are unknown, so take one node at a time.");
   add_note(only_counted(maintained),

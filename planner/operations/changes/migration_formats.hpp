@@ -33,8 +33,8 @@ std::string title_of(const migration::Migration& plan, const migration::Migratio
 /// managers between two role changes.
 std::string tolerance_of(const migration::Migration& plan, const migration::Stage& stage);
 
-/// Returns a clause that says why a step with this effect is unsafe.
-std::string harm_of(const migration::Effect& effect);
+/// Returns what the user must know before the step.
+std::vector<report::Paragraph> cautions_of(const PlannedMigration& migrated, const migration::MigrationStep& step);
 
 /// Says in a whole sentence why the plan skips the change of a node, for example because a service would stop.
 /// `skipped` is one of `plan.held_back`, the steps that were left out as unsafe.

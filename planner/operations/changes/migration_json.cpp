@@ -13,7 +13,8 @@ Json stage_json(const migration::Migration& plan, const migration::Stage& stage)
           {"fatal", domain_ids(plan, stage.fatal)}};
 }
 
-Json step_json(const migration::Migration& plan, const migration::MigrationStep& step) {
+Json step_json(const PlannedMigration& migrated, const migration::MigrationStep& step) {
+  const migration::Migration& plan = migrated.plan;
   const migration::Stage& stage = plan.stages[step.stage];
   Json json{{"action", name_of(step.action)}, {"node", plan.all.hosts[step.host].name}};
   json.update(stage_json(plan, stage));
@@ -28,7 +29,8 @@ Json step_json(const migration::Migration& plan, const migration::MigrationStep&
     json["remove"] = step.remove;
     if (step.availability) json["availability"] = model::name_of(*step.availability);
   }
-  if (!step.effect.stopped.empty()) json["services"] = step.effect.stopped;
+  if (!step.outlook.stopped.empty()) json["services"] = step.outlook.stopped;
+  for (const report::Paragraph& caution : cautions_of(migrated, step)) json["cautions"].push_back(caution.text);
   return json;
 }
 
@@ -37,7 +39,7 @@ Json step_json(const migration::Migration& plan, const migration::MigrationStep&
 JsonText emit_migration_json(const PlannedMigration& migrated) {
   const migration::Migration& plan = migrated.plan;
   Json steps = Json::array(), held_back = Json::array();
-  for (const migration::MigrationStep& step : plan.steps) steps.push_back(step_json(plan, step));
+  for (const migration::MigrationStep& step : plan.steps) steps.push_back(step_json(migrated, step));
   for (const migration::HeldBack& skipped : plan.held_back)
     held_back.push_back({{"action", name_of(skipped.action)},
                          {"node", plan.all.hosts[skipped.host].name},

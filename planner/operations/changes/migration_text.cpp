@@ -7,6 +7,7 @@
 
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/operations/changes/harm_words.hpp"
 #include "planner/operations/changes/migration_formats.hpp"
 #include "planner/output/report/story/story.hpp"
 
@@ -50,31 +51,22 @@ std::string label_title(const MigrationStep& step, const migration::Host& host, 
                      step.availability ? ", and set its availability to " + availability : "");
 }
 
-/// Returns the deployed names of the services that --apply moves before a drain without being asked.
-std::set<std::string> moved_first(const PlannedMigration& migrated) {
-  std::set<std::string> names;
-  for (const failure::ServiceMoves& service : migrated.plan.moves)
-    if (service.starts_first && service.waits_for_tasks())
-      names.insert(stackfile::deployed_name(migrated.from.stack.name, service.name));
-  return names;
+/// Returns true if --apply moves the last replicas of the service before a drain, without being asked.
+bool is_moved_first(const PlannedMigration& migrated, const stops::Harm& harm) {
+  return std::ranges::any_of(migrated.plan.moves, [&](const failure::ServiceMoves& service) {
+    return service.can_move_without_gap() && service.waits_for_tasks() &&
+           stackfile::deployed_name(migrated.from.stack.name, service.name) == harm.name;
+  });
 }
 
-std::vector<Paragraph> cautions_of(const MigrationStep& step, const std::set<std::string>& moved_first) {
-  std::vector<Paragraph> cautions;
-  const auto add = [&](const std::vector<std::string>& names, std::string_view sentence, const char* lead) {
-    if (!names.empty()) cautions.push_back({fmt::format(fmt::runtime(sentence), text::enumerate(names)), lead, "", 1});
-  };
-  std::vector<std::string> moved, interrupted;
-  for (const std::string& name : step.effect.single)
-    (step.action == Action::drain && moved_first.contains(name) ? moved : interrupted).push_back(name);
-  add(moved, "If the only replica of {} runs here, --apply first moves it without a gap.", "");
-  add(interrupted,
-      "the only replica of {} may run here. If so, --apply stops. To accept the downtime, pass --allow SERVICE.",
-      "CAREFUL:");
-  add(step.effect.data, "a task of {} that stops here leaves its data behind. --apply stops if one runs here.",
-      "CAREFUL:");
-  for (const std::string& clause : step.effect.cautions) add({clause}, "{}.", "CAREFUL:");
-  return cautions;
+/// Returns the words for any harm that needs no line for several services together.
+std::string caution_of(const stops::Harm& harm, const std::string& node) {
+  const HarmWords words = words_of(harm, node, true);
+  const std::string what = harm.kind == stops::HarmKind::outage ? outage_clause(harm) + "." : words.sentence;
+  if (harm.weight == stops::Weight::remark)
+    return harm.kind == stops::HarmKind::address ? what + " " + words.fix : what;
+  return fmt::format("{} {}--apply stops here, unless you pass --allow {}.", what,
+                     harm.kind == stops::HarmKind::outage ? "" : words.fix + " ", words.allow);
 }
 
 bool survives_less(const Migration& plan, const Stage& end, const Stage& start) {
@@ -130,12 +122,12 @@ Section verdict_of(const PlannedMigration& migrated) {
 /// Steps that change no role share one line on what the Swarm tolerates.
 Section steps_of(const PlannedMigration& migrated) {
   const Migration& plan = migrated.plan;
-  const std::set<std::string> moved = moved_first(migrated);
+
   Section section{"Steps", {}};
   std::size_t first = 0;
   for (std::size_t i = 0; i < plan.steps.size(); ++i) {
     const MigrationStep& step = plan.steps[i];
-    const std::vector<Paragraph> cautions = cautions_of(step, moved);
+    const std::vector<Paragraph> cautions = cautions_of(migrated, step);
     section.blocks.emplace_back(Paragraph{title_of(plan, step) + ".", "", fmt::format("{}.", i + 1), 0});
     section.blocks.insert(section.blocks.end(), cautions.begin(), cautions.end());
     if (!step.changes_role() && i + 1 < plan.steps.size() && !plan.steps[i + 1].changes_role()) continue;
@@ -162,12 +154,18 @@ Section held_back_of(const PlannedMigration& migrated) {
   section.blocks.emplace_back(
       plain("After the steps, move these services and their data to nodes that stay, or remove them. Then run migrate "
             "again, on the running Swarm."));
-  if (std::ranges::any_of(plan.held_back, [](const auto& skipped) { return !skipped.effect.quorums.empty(); }))
+  if (std::ranges::any_of(plan.held_back,
+                          [](const auto& skipped) { return skipped.outlook.has(stops::HarmKind::member_leaves); }))
     section.blocks.emplace_back(
         plain(fmt::format("Replace the members of a quorum one at a time, with the commands of its system. Then "
                           "correct its `members` in {}.",
                           migrated.from.dump == nullptr ? migrated.from.file : migrated.to.file)));
-  const auto may_be_spared = [](const migration::HeldBack& skipped) { return skipped.effect.may_be_spared; };
+  const auto may_be_spared = [](const migration::HeldBack& skipped) {
+    return std::ranges::any_of(skipped.outlook.harms, [](const stops::Harm& harm) {
+      return harm.weight == stops::Weight::refusal && harm.outcome.by_choice() &&
+             harm.outcome.cause != application::Cause::free_capacity;
+    });
+  };
   const bool seen = migrated.from.cluster.live && migrated.from.cluster.live->shows_tasks;
   if (!seen && std::ranges::any_of(plan.held_back, may_be_spared)) {
     section.blocks.emplace_back(
@@ -225,20 +223,34 @@ std::string tolerance_of(const Migration& plan, const Stage& stage) {
   return fmt::format("{}. It loses its quorum if {} fails.", words, text::join(text::domain_names(fatal), " or "));
 }
 
-std::string harm_of(const migration::Effect& effect) {
-  std::vector<std::string> reasons = effect.stops;
-  if (!effect.stranded.empty()) reasons.push_back("no other node may run " + text::enumerate(effect.stranded));
-  if (!effect.unpinned.empty())
-    reasons.push_back(fmt::format("{} could then start there without its data, instead of waiting for its own node",
-                                  text::join(effect.unpinned, " or ")));
-  for (const std::string& quorum : effect.quorums)
-    reasons.push_back(fmt::format("it runs a member of the quorum {}", quorum));
-  constexpr std::size_t kReasonsShown = 5;
-  if (const std::size_t all = reasons.size(); all > kReasonsShown + 1) {
-    reasons.resize(kReasonsShown);
-    reasons.push_back(fmt::format("and for {} more reasons", all - kReasonsShown));
+std::vector<Paragraph> cautions_of(const PlannedMigration& migrated, const MigrationStep& step) {
+  using stops::HarmKind;
+  std::vector<std::string> moved, single, several, with_data, others;
+  for (const stops::Harm& harm : step.outlook.harms) {
+    const bool leaves_data = step.outlook.find(HarmKind::data_left, harm.name) != nullptr;
+    if (harm.kind == HarmKind::last_replica && !leaves_data) {
+      const bool is_moved = step.action == Action::drain && is_moved_first(migrated, harm);
+      (is_moved ? moved : harm.part->members.total == 1 ? single : several).push_back(harm.name);
+    }
+    const bool is_copied = harm.kind == HarmKind::data_unmounted && harm.weight == stops::Weight::remark;
+    if (harm.kind == HarmKind::data_left && harm.detail == "data")
+      with_data.push_back(harm.name);
+    else if (harm.kind != HarmKind::last_replica && !is_copied)
+      others.push_back(caution_of(harm, migrated.plan.all.hosts[step.host].name));
   }
-  return fmt::format("{}", fmt::join(reasons, "; "));
+  std::vector<Paragraph> cautions;
+  const auto add = [&](const std::vector<std::string>& names, std::string_view sentence, const char* lead) {
+    if (!names.empty()) cautions.push_back({fmt::format(fmt::runtime(sentence), text::enumerate(names)), lead, "", 1});
+  };
+  add(moved, "If the only replica of {} runs here, --apply first moves it without a gap.", "");
+  add(single,
+      "the only replica of {} may run here. If so, --apply stops. To accept the downtime, pass --allow SERVICE.",
+      "CAREFUL:");
+  add(several, "all replicas of {} run here, so --apply stops. To accept the downtime, pass --allow SERVICE.",
+      "CAREFUL:");
+  add(with_data, "a task of {} that stops here leaves its data behind. --apply stops if one runs here.", "CAREFUL:");
+  for (const std::string& words : others) add({words}, "{}", "CAREFUL:");
+  return cautions;
 }
 
 std::string reason_of(const Migration& plan, const migration::HeldBack& skipped) {
@@ -247,7 +259,8 @@ std::string reason_of(const Migration& plan, const migration::HeldBack& skipped)
                      : skipped.action == Action::demote  ? "demoted"
                      : skipped.action == Action::leave   ? "removed"
                                                          : "relabelled";
-  return fmt::format("{} is not {}, because {}.", plan.all.hosts[skipped.host].name, done, harm_of(skipped.effect));
+  return fmt::format("{} is not {}, because {}.", plan.all.hosts[skipped.host].name, done,
+                     why_refused(skipped.outlook));
 }
 
 Terminal emit_migration_text(const PlannedMigration& migrated, int columns) {

@@ -158,7 +158,7 @@ std::string only_node_of(const PlannedMaintenance& maintained, const Part& part)
 Section single_copy_section(const PlannedMaintenance& maintained) {
   std::vector<OnNode> nodes = by_node(maintained);
   std::set<std::string> in_order{kSomeNode};
-  for (const failure::RebootBatch& batch : maintained.order.batches)
+  for (const stops::RebootBatch& batch : maintained.order.batches)
     for (std::string& name : names_in(maintained, batch)) in_order.insert(std::move(name));
   std::erase_if(nodes, [&](const OnNode& here) { return !in_order.contains(here.node); });
   Section section{"Nodes with the only copy of some data", {}};

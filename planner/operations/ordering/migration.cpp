@@ -15,6 +15,18 @@ namespace {
 
 constexpr int kHarmful = 3;  // A worker with this disturbance() is never promoted temporarily.
 
+using stops::NodeState;
+
+bool has_tasks(const model::Service& service) {
+  return !service.placeholder && !model::is_run_once(service) && (service.is_global() || service.count() > 0);
+}
+
+bool has_tasks(const Side& layout) {
+  return std::ranges::any_of(layout.stack.services, [](const model::Service& service) { return has_tasks(service); });
+}
+
+/// Applies each step to a copy of the Swarm, and asks the check of --apply about the next one. If the start has no
+/// services, those of the target stand in.
 class StepList {
  public:
   /// `unsafe` lists the role changes that would harm the application. If there are any, all managers that are up keep
@@ -23,7 +35,8 @@ class StepList {
       : from_(from),
         to_(to),
         result_{match_hosts(from, to)},
-        workload_(from, to, result_.all),
+        copy_(has_tasks(from) ? from : to, from, to, result_.all.hosts),
+        check_(copy_),
         target_(to.cluster.topology),
         standard_(roles::safety_baseline_of(result_.all.machines)) {
     for (const model::PoolIndex pool : to.cluster.topology.pools.indices())
@@ -50,18 +63,26 @@ class StepList {
     for (std::size_t host = 0; host < hosts().size(); ++host)
       if (!hosts()[host].scaled && !keeps_old_role(host, changes) && !add_harmless_label(host))
         losing_tasks.push_back(host);
+    // A load balancer ends last, because one of the other nodes may be about to replace it.
+    std::stable_partition(losing_tasks.begin(), losing_tasks.end(), [&](std::size_t host) {
+      return docker::label_of(copy_.state(host).attributes.labels, "role") != "loadbalancer";
+    });
     for (const std::size_t host : losing_tasks) add_task_stopping_steps(host);
-    result_.moves = workload_.moves();
+    if (copy_.has_deployed_services()) result_.moves = check_.moves();
     result_.resized = resized_hosts(hosts(), from_, to_);
     if (to_.dump == nullptr && !chooses_roles(to_.cluster))
       result_.why_drained =
           why_managers_drain(task_hosts_of(from_.cluster.topology), task_hosts_of(to_.cluster.topology));
-    result_.notes = notes_on(result_, from_, to_, workload_.known());
+    result_.notes = notes_on(result_, from_, to_, has_tasks(from_) || has_tasks(to_));
     return std::move(result_);
   }
 
  private:
   const std::vector<Host>& hosts() const { return result_.all.hosts; }
+
+  stops::Outlook outlook_of(std::size_t host, const NodeState& next) const {
+    return check_.outlook_of({.change = stops::Change{host, next}});
+  }
 
   bool keeps_old_role(std::size_t host, const std::vector<roles::RoleChange>& changes) const {
     const roles::Machine& machine = result_.all.machines[host];
@@ -69,7 +90,7 @@ class StepList {
   }
 
   NodeState with_role(std::size_t host, bool manager) const {
-    NodeState state = workload_.state(host);
+    NodeState state = copy_.state(host);
     state.attributes.role = manager ? "manager" : "worker";
     return state;
   }
@@ -78,9 +99,9 @@ class StepList {
   /// first, so the hosts are sorted by this rank.
   int disturbance(std::size_t host) const {
     if (!result_.all.machines[host].spare) return 0;
-    const Effect effect = workload_.effect(host, with_role(host, true));
-    if (effect.harms_a_part() || !effect.data.empty()) return kHarmful;
-    if (!effect.stopped.empty()) return 2;
+    const stops::Outlook outlook = outlook_of(host, with_role(host, true));
+    if (outlook.is_refused() || outlook.has(stops::HarmKind::data_left)) return kHarmful;
+    if (!outlook.stopped.empty()) return 2;
     const Host& named = hosts()[host];
     const model::Topology& topology = (named.to ? to_ : from_).cluster.topology;
     return model::role_of(topology, named.to ? *named.to : *named.from) == model::Role::loadbalancer ? 1 : 0;
@@ -111,7 +132,7 @@ class StepList {
 
   /// An interrupted migration leaves such a node, which must take tasks before the roles change, as after its join.
   bool has_just_joined(std::size_t host) const {
-    const NodeState& state = workload_.state(host);
+    const NodeState& state = copy_.state(host);
     return !hosts()[host].down && !result_.all.machines[host].before && state.attributes.labels.empty() &&
            state.availability == model::Availability::drain;
   }
@@ -124,9 +145,13 @@ class StepList {
   }
 
   void add(MigrationStep step, NodeState next) {
+    step.outlook = outlook_of(step.host, next);
+    take(std::move(step), std::move(next));
+  }
+
+  void take(MigrationStep step, NodeState next) {
     step.stage = result_.stages.size() - 1;
-    step.effect = workload_.effect(step.host, next);
-    workload_.apply(step.host, std::move(next));
+    copy_.apply(step.host, std::move(next), step.outlook.stopped);
     result_.steps.push_back(std::move(step));
   }
 
@@ -144,7 +169,7 @@ class StepList {
     MigrationStep label{.action = Action::label, .host = host, .add = joined.attributes.labels};
     if (hosts()[host].down || joined.availability != model::Availability::drain)
       label.availability = joined.availability;
-    add({.action = Action::join, .host = host}, workload_.state(host));
+    add({.action = Action::join, .host = host}, copy_.state(host));
     add_if_safe(std::move(label), std::move(joined));
     joined_.insert(host);
   }
@@ -153,7 +178,7 @@ class StepList {
   /// keys the target gives to no node, and those whose value a spec cannot state.
   std::pair<MigrationStep, NodeState> relabelling(std::size_t host) const {
     const NodeState wanted = target_.of(*hosts()[host].to);
-    NodeState next = workload_.state(host);
+    NodeState next = copy_.state(host);
     MigrationStep step{.action = Action::label, .host = host};
     model::Labels labels = wanted.attributes.labels;
     for (const auto& label : labels)
@@ -176,31 +201,33 @@ class StepList {
     return !step.add.empty() || !step.remove.empty() || step.availability;
   }
 
-  /// Returns false if the node has to give up tasks.
+  /// Returns false if the node has to give up tasks or clients.
   bool add_harmless_label(std::size_t host) {
     if (!hosts()[host].to) return false;
     if (joined_.contains(host)) return true;
     auto [step, next] = relabelling(host);
     if (!changes_node(step)) return true;
-    if (step.availability == model::Availability::drain || !workload_.effect(host, next).stopped.empty()) return false;
+    if (step.availability == model::Availability::drain) return false;
+    const stops::Outlook outlook = outlook_of(host, next);
+    if (!outlook.stopped.empty() || outlook.has(stops::HarmKind::address)) return false;
     add_if_safe(std::move(step), std::move(next));
     return true;
   }
 
   /// Returns false if the step is held back.
   bool add_if_safe(MigrationStep step, NodeState next) {
-    Effect effect = workload_.effect(step.host, next);
-    const bool safe = !effect.harms_a_part();
+    step.outlook = outlook_of(step.host, next);
+    const bool safe = !step.outlook.is_refused();
     if (safe)
-      add(std::move(step), std::move(next));
+      take(std::move(step), std::move(next));
     else
-      result_.held_back.push_back({step.host, step.action, std::move(effect)});
+      result_.held_back.push_back({step.host, step.action, std::move(step.outlook)});
     return safe;
   }
 
   void add_task_stopping_steps(std::size_t host) {
     const std::optional<model::NodeIndex> to = hosts()[host].to;
-    NodeState drained = workload_.state(host);
+    NodeState drained = copy_.state(host);
     const bool drains = std::exchange(drained.availability, model::Availability::drain) != model::Availability::drain &&
                         (!to || target_.of(*to).availability == model::Availability::drain);
     if (drains && !add_if_safe({.action = Action::drain, .host = host}, drained)) return;
@@ -214,8 +241,9 @@ class StepList {
   const Side& from_;
   const Side& to_;
   Migration result_;
-  Workload workload_;
-  NodeStates target_;
+  stops::SwarmCopy copy_;
+  stops::StopCheck check_;
+  stops::NodeStates target_;
   roles::SafetyBaseline standard_;
   std::set<std::string> keys_;  // The set has the keys of all labels in the target.
   std::set<std::size_t> joined_;
@@ -234,7 +262,7 @@ Migration plan_migration(const Side& from, const Side& to) {
   Migration all = StepList(from, to, {}).finish();
   std::vector<HeldBack> unsafe;
   for (const MigrationStep& step : all.steps)
-    if (step.changes_role() && step.effect.harms_a_part()) unsafe.push_back({step.host, step.action, step.effect});
+    if (step.changes_role() && step.outlook.is_refused()) unsafe.push_back({step.host, step.action, step.outlook});
   return unsafe.empty() ? std::move(all) : StepList(from, to, std::move(unsafe)).finish();
 }
 

@@ -18,7 +18,7 @@
 
 #include "planner/analysis/migration/hosts.hpp"
 #include "planner/analysis/roles/role_order.hpp"
-#include "planner/operations/ordering/workload.hpp"
+#include "planner/analysis/stops/stop_check.hpp"
 
 namespace planner::migration {
 
@@ -54,8 +54,7 @@ struct MigrationStep {
   std::vector<std::string> remove = {};
   /// A label step may also set the node's availability.
   std::optional<model::Availability> availability = {};
-  /// The effect lists the services that the step stops or puts at risk.
-  Effect effect = {};
+  stops::Outlook outlook = {};
 
   bool changes_role() const { return action == Action::promote || action == Action::demote; }
 };
@@ -65,7 +64,7 @@ struct MigrationStep {
 struct HeldBack {
   std::size_t host = 0;
   Action action = Action::drain;
-  Effect effect = {};
+  stops::Outlook outlook = {};
 };
 
 struct Migration {

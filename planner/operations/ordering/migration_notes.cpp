@@ -49,6 +49,19 @@ class Notes {
         "The steps leave {} alone: such workers may belong to an autoscaled pool.");
   }
 
+  void on_balancers_outside() {
+    const model::Topology &start = from_.cluster.topology, &target = to_.cluster.topology;
+    std::vector<std::string> gone;
+    for (const model::Node& node : start.nodes)
+      if (const model::Pool& pool = start.pools[node.pool];
+          !pool.in_swarm && pool.role == model::Role::loadbalancer &&
+          std::ranges::count(target.nodes, node.id, &model::Node::id) == 0)
+        gone.push_back(node.id);
+    add(gone,
+        "No step removes {}, because such load balancers are outside the Swarm. Change your DNS records, and wait "
+        "until their TTL has passed, before you switch one off.");
+  }
+
   void on_labels() {
     std::set<std::string> derived;
     for (const MigrationStep& step : migration_.steps)
@@ -86,7 +99,9 @@ class Notes {
   void on_updates() {
     std::set<std::string> drained;
     for (const MigrationStep& step : migration_.steps)
-      if (step.action == Action::drain) drained.insert(step.effect.stopped.begin(), step.effect.stopped.end());
+      for (const std::string& name : step.outlook.stopped)
+        if (step.action == Action::drain && step.outlook.find(stops::HarmKind::data_left, name) == nullptr)
+          drained.insert(name);
     std::vector<std::string> limited, unchecked;
     for (const failure::ServiceMoves& service : migration_.moves) {
       const std::string name = stackfile::deployed_name(from_.stack.name, service.name);
@@ -208,6 +223,7 @@ std::vector<std::string> notes_on(const Migration& migration, const Side& from, 
   Notes notes(migration, from, to);
   if (!migration.why_drained.empty()) notes.notes.push_back(migration.why_drained);
   notes.on_layouts();
+  notes.on_balancers_outside();
   notes.on_labels();
   notes.on_managers();
   notes.on_updates();

@@ -67,31 +67,31 @@ migration::Upgrade plan_upgrade(const Opened& opened, const std::string& engine,
   return upgrade;
 }
 
-void leave_out_upgraded(failure::RebootOrder& order, const model::Topology& topology, const std::string& engine) {
-  for (failure::RebootBatch& batch : order.batches)
+void leave_out_upgraded(stops::RebootOrder& order, const model::Topology& topology, const std::string& engine) {
+  for (stops::RebootBatch& batch : order.batches)
     std::erase_if(batch.nodes, [&](model::NodeIndex node) {
       return migration::runs_release(topology.pools[topology.nodes[node].pool].engine, engine);
     });
-  std::erase_if(order.batches, [](const failure::RebootBatch& batch) { return batch.nodes.empty(); });
+  std::erase_if(order.batches, [](const stops::RebootBatch& batch) { return batch.nodes.empty(); });
 }
 
-changes::PlannedMaintenance plan_order(const migration::Side& layout) {
-  const model::Cluster& cluster = layout.cluster;
-  failure::ServiceNeeds needs(cluster, layout.stack, failure::read_failure(cluster.topology, {}).failure);
+changes::PlannedMaintenance plan_order(const migration::Side& layout, const migration::Side* spec) {
+  stops::StopCheck check(layout, spec);
   const std::string leader = layout.dump != nullptr ? live::leader_of(*layout.dump) : "";
-  changes::PlannedMaintenance maintained{layout, failure::reboot_order(cluster, layout.stack, &needs, leader),
-                                         needs.application()};
+  changes::PlannedMaintenance maintained{layout, stops::reboot_order(check, leader), check.application(),
+                                         check.moves()};
   for (failure::ForceUpdate& update : maintained.order.spread_again)
     if (layout.dump != nullptr) add_stopped_update(update, *layout.dump);
-  maintained.moves = failure::find_service_moves(cluster, layout.stack, maintained.application);
+
   return maintained;
 }
 
 }  // namespace
 
 changes::PlannedMaintenance plan_maintenance(const Opened& opened, const migration::Side& layout,
-                                             const std::string& engine, const model::InputFiles& inputs) {
-  changes::PlannedMaintenance maintained = plan_order(layout);
+                                             const migration::Side* spec, const std::string& engine,
+                                             const model::InputFiles& inputs) {
+  changes::PlannedMaintenance maintained = plan_order(layout, spec);
   if (engine.empty()) return maintained;
   maintained.upgrade = plan_upgrade(opened, engine, layout.file, inputs);
   leave_out_upgraded(maintained.order, layout.cluster.topology, engine);
@@ -103,18 +103,24 @@ StepsAnswer maintain(const NamedText& layout, const std::optional<NamedText>& sp
   Opened opened = open_running(layout.text, layout.name, inputs);
   if (std::vector<text::Finding> refused = refuse_steps(opened, layout.name, true); !refused.empty())
     return {std::move(refused)};
+  Opened planned;
+  stackfile::Stack planned_stack;
+  std::optional<migration::Side> planned_side;
   if (spec) {
-    const Opened planned = open_layout(spec->text, spec->name, inputs);
+    planned = open_layout(spec->text, spec->name, inputs);
     if (std::vector<text::Finding> refused = refuse_steps(planned, spec->name, false); !refused.empty())
       return {std::move(refused)};
     opened = open_beside_spec(std::move(*opened.dump), *planned.cluster, inputs);
     if (!opened.cluster) return {std::move(opened.errors)};
+    planned_stack = stackfile::make_stack(*planned.cluster);
+    planned_side.emplace(migration::Side{std::string(spec->name), *planned.cluster, planned_stack});
   }
   stackfile::Stack stack = stackfile::make_stack(*opened.cluster);
   treat_labels_as_pins(*opened.cluster);
   find_hazards_of_stops(*opened.cluster, stack, inputs);
   const migration::Side side{std::string(layout.name), *opened.cluster, stack, opened.dump ? &*opened.dump : nullptr};
-  changes::PlannedMaintenance maintained = plan_maintenance(opened, side, engine, inputs);
+  changes::PlannedMaintenance maintained =
+      plan_maintenance(opened, side, planned_side ? &*planned_side : nullptr, engine, inputs);
   maintained.command = wanted.command;
   return {{},
           wanted.format == "json" ? changes::emit_maintenance_json(maintained).text()

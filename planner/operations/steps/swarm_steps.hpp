@@ -42,9 +42,11 @@ StepsAnswer migrate(const NamedText& from, const NamedText& to, const StepsWante
 StepsAnswer maintain(const NamedText& layout, const std::optional<NamedText>& spec, const std::string& engine,
                      const StepsWanted& wanted, const model::InputFiles& inputs = {});
 
-/// Plans the same for a layout that is open already. The result refers to `layout`, which refers to `opened`.
+/// Plans the same for a layout that is open already. The result refers to `layout`, which refers to `opened`. `spec` is
+/// that of a running Swarm, or null.
 changes::PlannedMaintenance plan_maintenance(const Opened& opened, const migration::Side& layout,
-                                             const std::string& engine, const model::InputFiles& inputs);
+                                             const migration::Side* spec, const std::string& engine,
+                                             const model::InputFiles& inputs);
 
 /// Returns an error if the layouts give one name to different machines, or two names to one machine.
 std::vector<text::Finding> refuse_other_machines(const migration::Side& from, const migration::Side& to);

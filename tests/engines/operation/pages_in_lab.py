@@ -3,10 +3,12 @@ output with the page, and checks what each step has done. Run it with in_lab; te
 
 The page data needs IMAGES, the archive of save_images with a real PostgreSQL. Every other image is BusyBox.
 """
+import itertools
 import os
 import pathlib
 import re
 import sys
+import threading
 
 import lab
 
@@ -78,23 +80,84 @@ def ask(statement):
     return lab.inside(task_of("shop_db"), f'psql -U postgres -qAt -h 127.0.0.1 -c "{statement}" "password=change-me"')
 
 
+class Writer:
+    """Inserts numbers over the network, with the password that the web service has at that moment."""
+
+    def __init__(self):
+        self.acknowledged = []
+        self.stopped = threading.Event()
+        self.thread = threading.Thread(target=self.write, daemon=True)
+        self.thread.start()
+
+    def write(self):
+        for number in itertools.count():
+            if self.stopped.is_set():
+                return
+            try:
+                tasks = lab.containers([node for node in lab.WORKERS if lab.node_is(node, "ready")])
+            except AssertionError:  # A node is off, and Swarm has not noticed that yet.
+                continue
+            if tasks.get("shop_web") and tasks.get("shop_db"):
+                password = lab.inside(tasks["shop_web"][0], "echo $DB_PASSWORD")
+                if log_in(tasks["shop_db"][0], password, f"insert into numbers values ({number}) returning 1") == "1":
+                    self.acknowledged.append(number)
+
+    def wait_for_more(self):
+        count = len(self.acknowledged) + 2
+        lab.wait_for("further writes", lambda: len(self.acknowledged) >= count)
+        return set(self.acknowledged)
+
+    def stop(self):
+        self.stopped.set()
+        self.thread.join()
+
+
+def log_in(task, password, statement):
+    return lab.inside(task, f'psql -U postgres -qAt -h $HOSTNAME -c "{statement}" "password={password}"')
+
+
+def stored_numbers():
+    return {int(line) for line in ask("select number from numbers").split()}
+
+
+def check_password(section, writer):
+    """Afterwards it changes the password back, by the same steps."""
+    for old, new in ("change-me", "new-password"), ("new-password", "change-me"):
+        os.environ["db"] = task_of("shop_db")[1]
+        follow(section.replace("new-password", new))
+        assert log_in(task_of("shop_db"), new, "select 1") == "1"
+        assert log_in(task_of("shop_db"), old, "select 1") != "1"
+        acknowledged = writer.wait_for_more()
+    assert acknowledged <= stored_numbers()
+
+
 def check_database(sections):
     lab.wait_for("the database", lambda: ask("select 1") == "1")
-    ask("create table marks (mark text); insert into marks values ('saved')")
+    ask("create table marks (mark text); insert into marks values ('saved'); create table numbers (number int)")
+    writer = Writer()
+    check_password(sections["Change the password of a database"], writer)
     follow(sections["Run a command in a container"])
+    before_backup = writer.wait_for_more()
     follow(sections["Back up a database"])
     ask("update marks set mark = 'damaged'")
     assert ask("select mark from marks") == "damaged"
     restore, _, on_other_node = sections["Restore a database"].partition("### ")
     follow(restore)
     assert ask("select mark from marks") == "saved"
+    writer.wait_for_more()
     lab.set_power("a", on=False)
     follow(on_other_node)
     lab.wait_for("the new database", lambda: ask("select 1") == "1")
+    assert task_of("shop_db")[0] == "b"
     assert ask("select count(*) from pg_tables where tablename = 'marks'") == "0"
     os.environ["db"] = task_of("shop_db")[1]
+    before_restore = set(writer.acknowledged)
     follow(restore.replace("192.168.77.2", "192.168.77.3"))
     assert ask("select mark from marks") == "saved"
+    after_restore = writer.wait_for_more() - before_restore
+    writer.stop()
+    assert before_backup | after_restore <= stored_numbers()
+    print(f"{len(before_backup)} writes before the backup and {len(after_restore)} after the restore are stored")
 
 
 def check_volume(sections):

@@ -170,7 +170,7 @@ cut_all_power() {
   nothing_lost 'all nodes lost their power'
 }
 
-# restart_engines OPTION...: lets maintain restart every engine. It must need no --check and no --allow.
+# restart_engines OPTION...: lets maintain restart every engine. It must need no --ready and no --allow.
 restart_engines() {
   here=$here/../../swarm write_restart
   # The engines start again with the same storage driver.

@@ -3,6 +3,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <map>
+#include <sstream>
+
+#include "cli/arguments/command_table.hpp"
 #include "tests/support/given_stack.hpp"
 #include "tests/support/scripted_engine.hpp"
 
@@ -29,9 +33,10 @@ struct Project : GivenStack {
 TEST_CASE("the options of --apply are refused without it") {
   const Project project;
   for (const std::string command : {"migrate", "maintain"}) {
-    for (const std::string flag : {"--dry-run", "--private", "--trust-new-hosts"})
+    project.check_refusal({command, "--live", "--dry-run"}, "--check requires --apply");
+    for (const std::string flag : {"--check", "--private", "--trust-new-hosts"})
       project.check_refusal({command, "--live", flag}, flag + " requires --apply");
-    for (const std::string option : {"--allow", "--check", "--timeout", "--addresses", "--user", "--jump"})
+    for (const std::string option : {"--allow", "--ready", "--timeout", "--addresses", "--user", "--jump"})
       project.check_refusal({command, "--live", option, "1"}, option + " requires --apply");
   }
   project.check_refusal({"maintain", "--live", "--reboot"}, "--reboot requires --apply");
@@ -46,6 +51,39 @@ TEST_CASE("--apply has no format, and needs a time that is positive") {
     project.check_refusal({command, "--live", "--format", "sh"}, "use swarmplan " + command + " --apply");
     project.check_refusal({command, "--apply", "--timeout", "0"}, "--timeout: \"0\" is not a whole number");
   }
+}
+
+TEST_CASE("a command after --check changes nothing, and the message names --ready") {
+  const Project project;
+  for (const Names& start : {Names{"migrate", "--apply"}, Names{"maintain", "--apply", "--reboot"}})
+    for (const Names& rest : {Names{"--check", "./synced.sh"}, Names{"--check", "pg_isready -q", "cluster.toml"},
+                              Names{"cluster.toml", "--check=true"}, Names{"--check", ""}}) {
+      Names words = start;
+      words.insert(words.end(), rest.begin(), rest.end());
+      project.check_refusal(words, "use --ready COMMAND");
+    }
+}
+
+/// Somebody who knows the flag from one command writes the spec after it in another, which takes that for its value.
+TEST_CASE("no option that is a flag in one command swallows the spec in another") {
+  std::map<std::string, Names> flags, with_values;
+  for (const CommandEntry& command : command_table()) {
+    Arguments arguments = command.start();
+    Options options;
+    command.add(options, arguments);
+    for (const Option& option : options) {
+      std::istringstream names(option.names);
+      for (std::string name; std::getline(names, name, ',');)
+        (std::holds_alternative<bool*>(option.to) ? flags : with_values)[name].emplace_back(command.name);
+    }
+  }
+  CHECK_FALSE(with_values.contains("--check"));
+  CHECK_FALSE(with_values.contains("--dry-run"));
+  CHECK(flags.at("--check").size() >= 6);
+  const Project project;
+  for (const auto& [name, commands] : with_values)
+    for (const std::string& command : flags.contains(name) ? commands : Names())
+      project.check_refusal({command, name, "cluster.toml"}, name);
 }
 
 TEST_CASE("migrate --apply takes one spec") {

@@ -19,12 +19,12 @@ bool has_goals(const model::Goals& goals) {
   return !goals.survive.empty() || !goals.capacity.empty() || !goals.application.empty();
 }
 
-const failure::LargestStop& best_of(const Simulated& simulated) {
-  const failure::Maintenance& most = *simulated.maintenance;
+const stops::LargestStop& best_of(const Simulated& simulated) {
+  const stops::Maintenance& most = *simulated.maintenance;
   return has_goals(simulated.cluster.goals) || !most.with_services ? most.with_goals : *most.with_services;
 }
 
-const failure::LargestStop& without_goals(const failure::Maintenance& most) {
+const stops::LargestStop& without_goals(const stops::Maintenance& most) {
   return most.with_services ? *most.with_services : most.quorum_only;
 }
 
@@ -46,11 +46,11 @@ bool counts_only_managers(const Simulated& simulated) {
 
 /// "at most 15 of 22 nodes may be stopped together"
 std::string answer_of(const Simulated& simulated) {
-  const failure::Maintenance& most = *simulated.maintenance;
+  const stops::Maintenance& most = *simulated.maintenance;
   const std::string judged = most.services                     ? ""
                              : counts_only_managers(simulated) ? ", counting managers only"
                                                                : "; services not checked";
-  const std::string_view edges = simulated.edges.empty() ? "" : "; edges not checked";
+
   if (simulated.stop)
     return fmt::format(
         "{} {} be {}{}{}", text::folded(asked_of(simulated.simulation.asked), kStopNamesAtOnce),
@@ -60,10 +60,10 @@ std::string answer_of(const Simulated& simulated) {
   if (best_of(simulated).at_most == 0)
     return fmt::format("no {} may be stopped{}{}", most.level,
                        without_goals(most).largest > 0 ? " without risking a goal" : "", judged);
-  return fmt::format("{}{} of {} may be stopped{}{}{}",
+  return fmt::format("{}{} of {} may be stopped{}{}",
                      best_of(simulated).largest == best_of(simulated).at_most ? "at most " : "",
                      best_of(simulated).largest, text::counted(most.domains, most.level),
-                     best_of(simulated).largest > 1 ? " together" : "", judged, edges);
+                     best_of(simulated).largest > 1 ? " together" : "", judged);
 }
 
 /// "the managers and etcd keep their quorum"
@@ -84,9 +84,8 @@ std::string kept_words(const Simulated& simulated) {
 }
 
 /// A reason against the stop, unless a goal plans for it.
-Paragraph goals_used_up(const failure::StopJudged& stop) {
-  std::vector<std::string> goals = stop.goals;
-  goals.insert(goals.end(), stop.needs.goals.begin(), stop.needs.goals.end());
+Paragraph goals_used_up(const stops::StopJudged& stop) {
+  const std::vector<std::string>& goals = stop.goals;
   if (!stop.covered_by.empty())
     return {fmt::format("the goal {} covers this loss, but not another one on top of it. One more failure before these "
                         "nodes return may break {}.",
@@ -105,7 +104,7 @@ bool has_stopped(const Simulated& simulated, const std::string& id) {
 
 /// Says why not, or what is kept.
 Section reasons_section(const Simulated& simulated) {
-  const failure::StopJudged& stop = *simulated.stop;
+  const stops::StopJudged& stop = *simulated.stop;
   Section section{"", stopped_parts(simulated), Purpose::verdict};
   const auto add = [&](std::string lead, std::string text) {
     section.blocks.emplace_back(Paragraph{std::move(text), std::move(lead), "", 0});
@@ -113,15 +112,15 @@ Section reasons_section(const Simulated& simulated) {
   const std::optional<failure::QuorumAfter>& quorum = simulated.simulation.quorum;
   if (!stop.quorum && quorum && quorum->kept && !simulated.in_doubt.empty())
     add("THE QUORUM MAY BE LOST:", "it depends on where the managers without a location are.");
-  for (const std::string& id : stop.needs.quorums)
+  for (const std::string& id : stop.lost_quorums)
     if (!has_stopped(simulated, id)) add(id + " MAY STOP:", "too many of its members may run on these nodes.");
-  for (const auto& [index, outcome] : stop.needs.parts)
-    if (const PartOutcome hit{&simulated.application.parts[index], outcome}; outcome.state == State::unknown)
+  std::vector<std::string> interrupted;
+  for (const PartOutcome& hit : stop.outlook.outages())
+    if (hit.outcome.state == State::unknown)
       add(fmt::format("IT IS UNKNOWN WHETHER {} WORKS:", headline_name(*hit.part)), why_it_stops(hit) + ".");
-  if (stop.needs.room) add("NO ROOM:", "the remaining nodes cannot run every task.");
-  std::vector<std::string> interrupted = stop.needs.interrupted;
-  for (const failure::PartAtRisk& each : stop.needs.parts)
-    std::erase(interrupted, simulated.application.parts[each.part].id);
+    else if (hit.outcome.promised() && hit.part->kind == application::PartKind::service)
+      interrupted.push_back(hit.part->id);
+  if (stop.outlook.has(stops::HarmKind::no_room)) add("NO ROOM:", "the remaining nodes cannot run every task.");
   if (!interrupted.empty())
     add(fmt::format("{} {}:", text::enumerate(interrupted),
                     text::upper(application::pauses_and_recovers(interrupted.size()))),
@@ -144,7 +143,7 @@ struct StopNames {
   std::vector<std::string> with, without;
 };
 
-StopNames names_of(const model::Topology& topology, const failure::LargestStop& stop) {
+StopNames names_of(const model::Topology& topology, const stops::LargestStop& stop) {
   StopNames names{{}, stop.others};
   for (const std::string& id : stop.set) {
     const auto domain = std::ranges::find(topology.domains, id, &model::FailureDomain::id);
@@ -158,7 +157,7 @@ StopNames names_of(const model::Topology& topology, const failure::LargestStop& 
 }
 
 /// "1 manager and 6 other nodes", "4 nodes, but no manager"
-std::string parts_of(const model::Topology& topology, const failure::LargestStop& stop, const std::string& level) {
+std::string parts_of(const model::Topology& topology, const stops::LargestStop& stop, const std::string& level) {
   const auto with = static_cast<int>(names_of(topology, stop).with.size()), without = stop.largest - with;
   const bool nodes = level == "node";
   if (with == 0) return text::counted(without, level) + (nodes ? ", but no manager" : ", but none that has a manager");
@@ -168,7 +167,7 @@ std::string parts_of(const model::Topology& topology, const failure::LargestStop
 }
 
 void add_unknown(const Simulated& simulated, Section& section) {
-  const failure::Maintenance& most = *simulated.maintenance;
+  const stops::Maintenance& most = *simulated.maintenance;
   if (!most.services) {
     section.blocks.emplace_back(plain(counts_only_managers(simulated)
                                           ? "This answer counts only managers, because the input has no services."
@@ -186,7 +185,7 @@ void add_unknown(const Simulated& simulated, Section& section) {
 
 /// What the stop of any one domain or node would break.
 std::string why_none(const Simulated& simulated) {
-  const failure::Maintenance& most = *simulated.maintenance;
+  const stops::Maintenance& most = *simulated.maintenance;
   if (without_goals(most).largest > 0) return "leave no reserve for a failure that your goals cover";
   if (most.quorum_only.largest > 0)
     return "put a component of the application at risk, leave tasks without a node or interrupt a service with several "
@@ -195,7 +194,7 @@ std::string why_none(const Simulated& simulated) {
 }
 
 /// "fra.a (1 zone with managers)". The names come first, because another choice of that size may not be safe.
-std::string choice_of(const Simulated& simulated, const failure::LargestStop& stop) {
+std::string choice_of(const Simulated& simulated, const stops::LargestStop& stop) {
   const model::Topology& topology = simulated.cluster.topology;
   const StopNames names = names_of(topology, stop);
   std::vector<std::string> all = names.with;
@@ -209,8 +208,8 @@ std::string choice_of(const Simulated& simulated, const failure::LargestStop& st
 
 /// "You may stop fra.a (1 zone with managers). Meanwhile the quorum is kept."
 std::string allowance_of(const Simulated& simulated, const std::vector<std::string>& kept) {
-  const failure::Maintenance& most = *simulated.maintenance;
-  const failure::LargestStop& best = best_of(simulated);
+  const stops::Maintenance& most = *simulated.maintenance;
+  const stops::LargestStop& best = best_of(simulated);
   if (best.at_most == 0 && simulated.simulation.quorum && !simulated.simulation.quorum->kept)
     return simulated.stop ? "That leaves the managers without a quorum, so nothing more may be stopped."
                           : "The quorum is lost already: first start managers.";
@@ -232,16 +231,14 @@ std::string allowance_of(const Simulated& simulated, const std::vector<std::stri
 }
 
 Section largest_section(const Simulated& simulated) {
-  const failure::Maintenance& most = *simulated.maintenance;
-  const failure::LargestStop& best = best_of(simulated);
+  const stops::Maintenance& most = *simulated.maintenance;
+  const stops::LargestStop& best = best_of(simulated);
   const bool goals = has_goals(simulated.cluster.goals);
   Section section;
   std::vector<std::string> missed = most.missed;
   if (simulated.stop && simulated.stop->allowed())  // those that the stop uses up are named above
-    for (const auto* used : {&simulated.stop->goals, &simulated.stop->needs.goals})
-      for (const std::string& goal : *used)
-        std::erase_if(missed,
-                      [&](const std::string& each) { return each == goal || each.starts_with(goal + " for "); });
+    for (const std::string& goal : simulated.stop->goals)
+      std::erase_if(missed, [&](const std::string& each) { return each == goal || each.starts_with(goal + " for "); });
   if (!missed.empty())
     section.blocks.emplace_back(Paragraph{
         fmt::format("{}. What follows ignores {}.", text::enumerate(missed), missed.size() == 1 ? "it" : "them"),
@@ -258,10 +255,10 @@ Section largest_section(const Simulated& simulated) {
                                   simulated.edges.empty() ? "" : " except those on edges"));
   section.blocks.emplace_back(plain(allowance_of(simulated, kept)));
   if (!simulated.edges.empty() && best.largest > 0)
-    section.blocks.emplace_back(Paragraph{
-        "whether the edges still reach a home, and how far it is. Ask for the locations that you want to stop: --fail.",
-        "Not checked:", "", 0});
-  const failure::LargestStop& aside = without_goals(most);
+    section.blocks.emplace_back(
+        Paragraph{"how far the edges then are from a home. Ask for the locations that you want to stop: --fail.",
+                  "Not checked:", "", 0});
+  const stops::LargestStop& aside = without_goals(most);
   if (goals && aside.largest > best.largest)
     section.blocks.emplace_back(plain(fmt::format(
         "If you accept that one more failure may then break a goal, you may stop {}.", choice_of(simulated, aside))));
@@ -272,7 +269,7 @@ Section largest_section(const Simulated& simulated) {
 }
 
 Section careful_section(const Simulated& simulated) {
-  const failure::StopRisks& risks = simulated.maintenance->risks;
+  const stops::StopRisks& risks = simulated.maintenance->risks;
   Section section;
   const auto add = [&](std::string text) {
     section.blocks.emplace_back(Paragraph{std::move(text), "CAREFUL:", "", 0});

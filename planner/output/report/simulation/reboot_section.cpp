@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
-#include <span>
 
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
@@ -21,7 +20,7 @@ std::string zone_of(const model::Topology& topology, model::NodeIndex node) {
 
 /// Managers that follow each other with the same effects share a step.
 void add_batches(const model::Topology& topology, const application::Application& application,
-                 const failure::RebootOrder& order, Section& section) {
+                 const stops::RebootOrder& order, Section& section) {
   int number = 0;
   for (std::size_t first = 0, end = 0; first < order.batches.size(); first = end) {
     const auto is_manager = [&](std::size_t batch) {
@@ -45,20 +44,31 @@ void add_batches(const model::Topology& topology, const application::Application
   }
 }
 
-/// Returns true if all tasks of the service are known to run on the nodes of the batch.
-bool is_all_in(const application::Application& application, const application::Part& part,
-               const failure::RebootBatch& batch) {
-  if (part.kind != application::PartKind::service || !part.checked() || !application::is_determined(application, part))
+/// Returns true if all tasks of the service are known to run on the nodes of the batch. `judged` may belong to another
+/// view of the application, in which the tasks have moved.
+bool is_all_in(const application::Application& application, const application::Part& judged,
+               const stops::RebootBatch& batch) {
+  if (judged.kind != application::PartKind::service) return false;
+  const auto part = std::ranges::find_if(application.parts, [&](const application::Part& each) {
+    return each.kind == judged.kind && each.id == judged.id;
+  });
+  if (part == application.parts.end() || !part->checked() || !application::is_determined(application, *part))
     return false;
-  return std::ranges::all_of(application::member_hosts(application, part), [&](application::HostIndex host) {
+  return std::ranges::all_of(application::member_hosts(application, *part), [&](application::HostIndex host) {
     const std::optional<model::NodeIndex>& node = application.hosts[host].node;
     return node && std::ranges::count(batch.nodes, *node) > 0;
   });
 }
 
+std::string effect_on_ingress(const PartOutcome& hit) {
+  if (hit.outcome.promised()) return "interrupts the clients of " + application::edges_without_home(hit.outcome);
+  if (hit.outcome.cause == application::Cause::too_few) return "stops the last load balancer";
+  return "stops the ingress, because " + why_it_stops(hit);
+}
+
 /// Returns the members of quorums that may run on the nodes of the batch, and that a finding keeps from joining again.
 std::vector<std::string> members_that_stay_away(const application::Application& application,
-                                                const failure::RebootBatch& batch) {
+                                                const stops::RebootBatch& batch) {
   const auto is_in_batch = [&](const std::pair<application::HostIndex, int>& holder) {
     const std::optional<model::NodeIndex>& node = application.hosts[holder.first].node;
     return node && std::ranges::count(batch.nodes, *node) > 0;
@@ -74,32 +84,39 @@ std::vector<std::string> members_that_stay_away(const application::Application& 
 
 }  // namespace
 
-std::vector<std::string> batch_effects(const application::Application& application, const failure::RebootBatch& batch) {
+std::vector<std::string> batch_effects(const application::Application& application, const stops::RebootBatch& batch) {
+  const stops::Outlook& outlook = batch.outlook;
   std::map<State, std::vector<std::string>> names;
-  std::vector<std::string> interrupted = batch.needs.interrupted, emptied, effects;
-  for (const auto& [index, outcome] : batch.needs.parts) {
-    const application::Part& part = application.parts[index];
-    std::erase(interrupted, part.id);
-    if (outcome.state == State::unknown && is_all_in(application, part, batch))
-      emptied.push_back(part.id);
-    else if (outcome.state == State::unknown ||
-             (part.kind != application::PartKind::quorum && part.kind != application::PartKind::entry))
-      names[outcome.state].push_back(part_name(part));
+  std::vector<std::string> emptied, effects;
+  for (const auto& [part, outcome] : outlook.outages()) {
+    const bool has_own_words =
+        part->kind == application::PartKind::quorum || part->kind == application::PartKind::entry;
+    if (!outcome.stops() && is_all_in(application, *part, batch))
+      emptied.push_back(part->id);
+    else if (outcome.state == State::unknown || !has_own_words)
+      names[outcome.state].push_back(part_name(*part));
   }
-  for (const application::Part& part : interrupted.empty() ? std::span<const application::Part>() : application.parts)
-    if (is_all_in(application, part, batch) && std::erase(interrupted, part.id) > 0) emptied.push_back(part.id);
-  const std::vector<std::string>& stopped = names[State::stops];
+  const auto add = [&](std::string_view words, const std::vector<std::string>& subjects) {
+    if (!subjects.empty()) effects.push_back(fmt::format(fmt::runtime(words), text::enumerate(subjects)));
+  };
   if (!batch.quorum) effects.emplace_back("leaves the managers without a quorum");
-  if (!batch.needs.quorums.empty())
-    effects.push_back("can leave " + text::enumerate(batch.needs.quorums) + " without a quorum");
-  if (!stopped.empty()) effects.push_back("stops " + text::enumerate(stopped));
-  if (!names[State::may_stop].empty()) effects.push_back("may stop " + text::enumerate(names[State::may_stop]));
-  if (!emptied.empty()) effects.push_back("stops every task of " + text::enumerate(emptied));
-  if (!interrupted.empty()) effects.push_back("may stop all replicas of " + text::enumerate(interrupted));
-  if (!names[State::unknown].empty())
-    effects.push_back("has an unknown effect on " + text::enumerate(names[State::unknown]));
-  if (batch.needs.traffic) effects.emplace_back("stops the last load balancer");
-  if (batch.needs.room && stopped.empty()) effects.emplace_back("leaves some tasks without a node");
+  add("can leave {} without a quorum", outlook.lost_quorums());
+  add("stops {}", names[State::stops]);
+  add("may stop {}", names[State::may_stop]);
+  add("stops every task of {}", emptied);
+  add("may stop all replicas of {}", names[State::recovers]);
+  add("has an unknown effect on {}", names[State::unknown]);
+  if (const stops::Harm* ingress = outlook.ingress()) effects.push_back(effect_on_ingress(ingress->hit()));
+  if (outlook.has(stops::HarmKind::no_room) && names[State::stops].empty())
+    effects.emplace_back("leaves some tasks without a node");
+  add("leaves {} dependent on a member that does not run in this Swarm",
+      outlook.names_of(stops::HarmKind::unseen_member));
+  add("stops a run of {}", outlook.names_of(stops::HarmKind::job));
+  std::vector<std::string> unmounted;
+  for (const stops::Harm& harm : outlook.harms)
+    if (harm.kind == stops::HarmKind::data_unmounted && harm.weight == stops::Weight::consent)
+      unmounted.push_back(harm.name);
+  add("loses the data of {}, which is in no mount", unmounted);
   for (const std::string& member : members_that_stay_away(application, batch)) effects.push_back("restarts " + member);
   if (effects.empty() && !batch.goals)
     effects.emplace_back("means that your goals are not met until the nodes are back");
@@ -143,7 +160,7 @@ Section move_first_section(const Simulated& simulated) {
 }
 
 Section reboot_section(const model::Cluster& cluster, const application::Application& application,
-                       const failure::RebootOrder& order) {
+                       const stops::RebootOrder& order) {
   Section section{"To reboot all nodes", {}};
   add_batches(cluster.topology, application, order, section);
   section.blocks.emplace_back(plain(

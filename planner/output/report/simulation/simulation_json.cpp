@@ -43,13 +43,13 @@ Json json_quorum_after(const model::Topology& topology, const failure::Simulatio
   return json;
 }
 
-Json json_stop(const failure::LargestStop& stop) {
+Json json_stop(const stops::LargestStop& stop) {
   return {{"largest", stop.largest}, {"proved", stop.largest == stop.at_most},
           {"at_most", stop.at_most}, {"without_managers", stop.without_managers},
           {"set", stop.set},         {"others", stop.others}};
 }
 
-Json json_max(const failure::Maintenance& most) {
+Json json_max(const stops::Maintenance& most) {
   Json json = {{"level", most.level}, {"domains", most.domains}};
   json["with_goals"] = json_stop(most.with_goals);
   json["quorum_only"] = json_stop(most.quorum_only);
@@ -58,23 +58,22 @@ Json json_max(const failure::Maintenance& most) {
   return json;
 }
 
-Json json_stop_judged(const application::Application& application, const failure::StopJudged& stop) {
+Json json_stop_judged(const stops::StopJudged& stop) {
   std::vector<std::string> gone;
   Json parts = Json::array();
-  for (const auto& [index, outcome] : stop.needs.parts) {
-    const application::Part& part = application.parts[index];
-    if (part.kind == application::PartKind::service && outcome.stops()) gone.push_back(part.id);
-    parts.push_back({{"id", part.id}, {"state", std::string(name_of(outcome.state))}});
+  for (const auto& [part, outcome] : stop.outlook.outages()) {
+    const bool is_service = part->kind == application::PartKind::service;
+    if (is_service && outcome.stops()) gone.push_back(part->id);
+    if (!is_service || !outcome.promised())
+      parts.push_back({{"id", part->id}, {"state", std::string(name_of(outcome.state))}});
   }
-  std::vector<std::string> goals = stop.goals;
-  goals.insert(goals.end(), stop.needs.goals.begin(), stop.needs.goals.end());
   return {{"allowed", stop.allowed()},
           {"quorum", stop.quorum},
-          {"quorums_lost", stop.needs.quorums},
-          {"room", !stop.needs.room},
-          {"traffic", !stop.needs.traffic},
-          {"interrupted", stop.needs.interrupted},
-          {"goals", goals},
+          {"quorums_lost", stop.lost_quorums},
+          {"room", !stop.outlook.has(stops::HarmKind::no_room)},
+          {"traffic", stop.outlook.ingress() == nullptr},
+          {"interrupted", stop.outlook.interrupted()},
+          {"goals", stop.goals},
           {"covered_by", stop.covered_by.empty() ? Json(nullptr) : Json(stop.covered_by)},
           {"edges", stop.edges},
           {"gone", gone},
@@ -82,14 +81,14 @@ Json json_stop_judged(const application::Application& application, const failure
           {"networks", stop.networks}};
 }
 
-Json json_order(const model::Topology& topology, const failure::RebootOrder& order) {
+Json json_order(const model::Topology& topology, const stops::RebootOrder& order) {
   Json json = {{"batches", Json::array()}, {"after_each", Json::array()}};
-  for (const failure::RebootBatch& batch : order.batches) {
+  for (const stops::RebootBatch& batch : order.batches) {
     Json nodes = Json::array();
     for (const model::NodeIndex node : batch.nodes) nodes.push_back(topology.nodes[node].id);
     json["batches"].push_back(
         {{"nodes", nodes}, {"quorum", batch.quorum}, {"services", batch.services}, {"goals", batch.goals}});
-    json["batches"].back()["quorums_lost"] = batch.needs.quorums;
+    json["batches"].back()["quorums_lost"] = batch.outlook.lost_quorums();
   }
   for (const failure::ForceUpdate& update : order.spread_again)
     json["after_each"].push_back(failure::command_of(update));
@@ -289,7 +288,7 @@ JsonText emit_simulation_json(const Simulated& simulated) {
     if (!goal.met) json["goals"].back()["why"] = goal.why;
   }
   if (simulated.maintenance) json["max"] = json_max(*simulated.maintenance);
-  if (simulated.stop) json["stop"] = json_stop_judged(simulated.application, *simulated.stop);
+  if (simulated.stop) json["stop"] = json_stop_judged(*simulated.stop);
   if (simulated.order) json["reboot"] = json_order(topology, *simulated.order);
   return json_text(json) + "\n";
 }

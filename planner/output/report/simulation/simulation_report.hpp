@@ -5,13 +5,13 @@
 #include <vector>
 
 #include "planner/analysis/edges/edges_after.hpp"
-#include "planner/analysis/failure/service_moves.hpp"
 #include "planner/analysis/failure/forecast.hpp"
-#include "planner/analysis/failure/maintenance.hpp"
-#include "planner/analysis/failure/reboot_order.hpp"
+#include "planner/analysis/failure/service_moves.hpp"
 #include "planner/analysis/failure/simulation.hpp"
 #include "planner/analysis/geodns/countries_after.hpp"
 #include "planner/analysis/geodns/region_load.hpp"
+#include "planner/analysis/stops/maintenance.hpp"
+#include "planner/analysis/stops/reboot_order.hpp"
 #include "planner/output/report/story/report.hpp"
 #include "planner/output/report/story/story.hpp"
 
@@ -21,10 +21,10 @@ struct Simulated {
   std::string file;
   const model::Cluster& cluster;
   failure::Simulation simulation;
-  std::optional<failure::Maintenance> maintenance;        // if asked for
+  std::optional<stops::Maintenance> maintenance;          // if asked for
   std::optional<failure::Forecast> forecast;              // if the spec has services
-  std::optional<failure::StopJudged> stop;                // with `maintenance`, if nodes fail or are drained
-  std::optional<failure::RebootOrder> order;              // with `maintenance`, if nothing fails
+  std::optional<stops::StopJudged> stop;                  // with `maintenance`, if nodes fail or are drained
+  std::optional<stops::RebootOrder> order;                // with `maintenance`, if nothing fails
   std::vector<capacity::Bottleneck> short_networks = {};  // with too few addresses; only with a forecast
   std::vector<edges::EdgeAfter> edges = {};               // empty if the spec has none
   std::vector<geodns::CountryServed> dns = {};            // empty without [dns], and if DNS knows no distance
@@ -48,7 +48,7 @@ std::vector<Block> stopped_parts(const Simulated& simulated);
 Section simulation_verdict(const Simulated& simulated);
 
 /// What stops while the batch is away, as clauses: "stops etcd". Empty if nothing does.
-std::vector<std::string> batch_effects(const application::Application& application, const failure::RebootBatch& batch);
+std::vector<std::string> batch_effects(const application::Application& application, const stops::RebootBatch& batch);
 
 /// Pauses the node, and moves services whose update order is start-first.
 std::vector<Block> move_first_commands(const std::string& node, const std::vector<std::string>& services, int depth);
@@ -58,7 +58,7 @@ Section move_first_section(const Simulated& simulated);
 
 /// The batches in order, each with what it stops, and the commands for a batch.
 Section reboot_section(const model::Cluster& cluster, const application::Application& application,
-                       const failure::RebootOrder& order);
+                       const stops::RebootOrder& order);
 
 /// Reports what may be stopped together. Needs `maintenance`.
 Story maintenance_story(const Simulated& simulated);

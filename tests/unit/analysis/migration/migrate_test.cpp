@@ -195,6 +195,43 @@ TEST_CASE("the steps warn before the last task of a Vault stops whose seal is no
   CHECK(steps(plan(from, to), "drain") == Lines{"drain a2", "drain a3"});
 }
 
+TEST_CASE("a global Vault whose seal is not known moves to new nodes") {
+  const std::string vault =
+      "[services.vault]\nimage = \"hashicorp/vault:1.17\"\nglobal = true\ncommand = \"server -config /c.hcl\"\n";
+  CHECK(steps(plan(spec("a1* a2 a3", vault), spec("a1* a4 a5", vault)), "drain") == Lines{"drain a2", "drain a3"});
+}
+
+TEST_CASE("the steps name DNS wherever a load balancer ends") {
+  const auto with = [](const std::string& role, const std::string& availability) {
+    return spec("a1* a2") +
+           fmt::format("[[eu.a.nodes]]\nhostname = \"lb\"\nrole = \"{}\"\navailability = \"{}\"\n", role, availability);
+  };
+  const std::string fix = "First remove its address from your DNS records";
+  CHECK(says(with("loadbalancer", "active"), spec("a1* a2"), "--allow dns:lb"));
+  CHECK(says(with("loadbalancer", "active"), with("worker", "active"), "--allow dns:lb"));
+  CHECK(says(with("loadbalancer", "drain"), spec("a1* a2"), fix));
+  CHECK_FALSE(says(with("worker", "active"), spec("a1* a2"), fix));
+  CHECK(plan(with("loadbalancer", "active"), spec("a1* a2"))["steps"][0]["cautions"].size() == 1);
+}
+
+TEST_CASE("a node becomes a load balancer before another stops being one") {
+  const auto with = [](const char* first, const char* second) {
+    return spec("a1*") +
+           fmt::format("[eu.b]\nnodes = [{{ hostname = 'x', role = '{}' }}, {{ hostname = 'y', role = '{}' }}]\n",
+                       first, second);
+  };
+  CHECK(steps(plan(with("loadbalancer", "worker"), with("worker", "loadbalancer")), "label") ==
+        Lines{"label y", "label x"});
+}
+
+TEST_CASE("the steps name DNS for a name server, and for a load balancer outside the Swarm") {
+  const std::string zone = "[dns]\nzone = 'shop.example'\nservers = ['198.51.100.7']\n";
+  const std::string server = "[eu.b]\nnodes = [{ hostname = 'x', role = 'worker', public = '198.51.100.7' }]\n";
+  CHECK(says(spec("a1* a2", zone) + server, spec("a1* a2"), "x is a name server of your zone"));
+  const std::string edge = "[pop]\nkind = 'edge'\nhome = ['eu']\np = { loadbalancer = 1 }\n";
+  CHECK(says(spec("a1* a2", edge), spec("a1* a2"), "No step removes pop-p-loadbalancer-1"));
+}
+
 TEST_CASE("an optional service that stops is named, and holds nothing back") {
   const std::string services =
       "[services.web]\nimage = \"web:1\"\nreplicas = 2\n"

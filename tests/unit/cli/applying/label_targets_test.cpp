@@ -56,7 +56,7 @@ struct Targets {
 
 bool has(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
 
-TEST_CASE_FIXTURE(Targets, "all missing, ambiguous and absent nodes are listed") {
+TEST_CASE_FIXTURE(Targets, "all ambiguous and absent nodes are listed, but none that is only down") {
   add("id1", "north-a-manager-1");
   add("id2", "north-a-worker-1", "down");
   add("id3", "north-a-worker-2");
@@ -66,9 +66,8 @@ TEST_CASE_FIXTURE(Targets, "all missing, ambiguous and absent nodes are listed")
   find();
   CHECK(problems ==
         "No node of this Swarm has the host name north-b-loadbalancer-1.\n"
-        "No Ready node has the host name north-a-worker-1 (id2 is down).\n"
-        "2 Ready nodes have the host name north-a-worker-2 (id3 and id4).\n"
-        "No Ready node has the host name north-b-worker-1 (id5 is unknown and id6 is down).\n");
+
+        "2 Ready nodes have the host name north-a-worker-2 (id3 and id4).\n");
 }
 
 TEST_CASE_FIXTURE(Targets, "the Ready node is labelled if a removed one has the same host name") {

@@ -86,14 +86,30 @@ TEST_CASE("labels --apply finishes after an interruption, a conflict or a lost r
   CHECK(lab.changed("label") == "a1 a2 b1 b2 c1 c2");
 }
 
-TEST_CASE("labels --apply does nothing without a leader, or while a node of the spec is down") {
+TEST_CASE("labels --apply does nothing without a leader, and labels a node that is down") {
   Situation lab(unlabelled(nodes()), {});
   lab.write("cluster.toml", spec_of(nodes()));
   lab.set_up("b1", false);
-  lab.expect(1, kLabelsCall, "No Ready node has the host name b1 (idb1 is down)");
   lab.set_up("c1", false);
   lab.expect(3, kLabelsCall, "The swarm does not have a leader.");
   CHECK(lab.swarm.log.empty());
+  lab.set_up("c1", true);
+  lab.expect(0, with(kLabelsCall, {"--check"}), "6 of 6 nodes would be labelled");
+  CHECK(lab.swarm.log.empty());
+  lab.expect(0, kLabelsCall, "b1 is not Ready (idb1 is down)");
+  CHECK(lab.changed("label") == "a1 a2 b1 b2 c1 c2");
+}
+
+TEST_CASE("the pin of a database moves away from a node that is lost, with consent") {
+  Situation lab(nodes("a1* b1* c1* b2") + nodes("a2", {{"db", "yes"}}),
+                {with_volume({.name = "shop_db", .image = "postgres:16", .constraints = {"node.labels.db == yes"}})});
+  lab.set_up("a2", false);
+  lab.write("cluster.toml", spec_of(nodes("a1* b1* c1* a2") + nodes("b2", {{"db", "yes"}})));
+  lab.expect(1, kLabelsCall, "--allow data:shop_db");
+  CHECK(lab.swarm.log.empty());
+  lab.expect(0, with(kLabelsCall, {"--allow=data:shop_db"}));
+  CHECK_FALSE(lab.swarm.node("a2").labels.contains("db"));
+  CHECK(lab.swarm.node("b2").labels.contains("db"));
 }
 
 TEST_CASE("labels --apply sends any value byte for byte") {
@@ -233,7 +249,7 @@ TEST_CASE("the pin of a member of a quorum moves only while the others are up") 
   const Words call{"labels", "--allow", "data:shop_etcd1"};
   lab.expect(1, call, "--allow unchecked:");
   lab.set_availability("b2", "drain");
-  lab.expect(1, call, "would keep 1 of its 3 members");
+  lab.expect(1, call, "would keep only 1 of its 3 members");
   CHECK(lab.swarm.log.empty());
 }
 

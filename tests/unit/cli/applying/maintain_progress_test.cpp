@@ -8,7 +8,7 @@ namespace cli::swarm_model {
 TEST_CASE("each node reboots once, although the program is killed and reboots its own manager") {
   Situation lab(drained(nodes("a1* b1* c1*")) + nodes("a2 b2 c2"), pinned_etcd({web()}));
   lab.expect(2, {"maintain"}, "--run COMMAND or --reboot");
-  lab.expect(0, {"maintain", "--dry-run", "--check", "synced"}, "Nothing was changed");
+  lab.expect(0, {"maintain", "--dry-run", "--ready", "synced"}, "Nothing was changed");
   CHECK(lab.swarm.log.empty());
   lab.kill_after("reboot c1", kCheckedReboot);
   lab.expect(2, {"maintain", "--run", "true"}, "other options");
@@ -48,6 +48,15 @@ TEST_CASE("a maintenance goes on from the progress files of all versions") {
               "task maintain:\nwas/b1 active\nseen/b1 idb1-0\nboot/b1 idb1-0\ndone/1 yes\nwas/c1 active\n"
               "seen/c1 idc1-0\n");
   }
+  SUBCASE("version 4") {
+    lab.write("maintain.progress", std::string("task maintain:\nswarm ") + kSwarmId +
+                                       "\nwas/b1 active\nseen/b1 idb1-0\nboot/b1 idb1-0\ndone/1 yes\nwas/c1 active\n");
+  }
+  SUBCASE("version 5") {
+    lab.write("maintain.progress", std::string("task maintain:\nswarm ") + kSwarmId +
+                                       "\ncommands 47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU=\nwas/b1 active\n"
+                                       "seen/b1 idb1-0\nboot/b1 idb1-0\ndone/1 yes\nwas/c1 active\n");
+  }
   SUBCASE("version 3, saved with CRLF, and with the update policy in its label") {
     lab.write("maintain.progress",
               "task maintain:\r\nwas/b1 active\r\nseen/b1 idb1-0\r\nboot/b1 idb1-0\r\nspread/shop_web yes\r\n"
@@ -72,6 +81,22 @@ TEST_CASE("neither another file nor the progress of another Swarm is taken for t
   }
 }
 
+TEST_CASE("a maintenance goes on only with the commands that began it") {
+  Situation lab(nodes(), {});
+  Words patched;
+  lab.commands["first"] = [](Node& node) { return node.name == "c1" ? 1 : 0; };
+  lab.commands["second"] = [&](Node& node) { return patched.push_back(node.name), 0; };
+  lab.expect(1, {"maintain", "--run=first"});
+  lab.expect(0, {"maintain", "--check"});
+  lab.expect(2, {"maintain", "--run=second"}, "docker node update --availability active c1 rm maintain.progress");
+  CHECK(patched.empty());
+  lab.set_availability("c1", "active");
+  std::filesystem::remove("maintain.progress");
+  lab.expect(0, {"maintain", "--run=second"});
+  CHECK(patched.size() == 6);
+  CHECK(lab.swarm.node("c1").availability == "active");
+}
+
 TEST_CASE("a spec must name the Swarm that is maintained") {
   Situation lab(nodes(), {});
   std::string spec = spec_of(nodes());
@@ -88,11 +113,11 @@ TEST_CASE("every command that is given runs, in its order") {
   for (const char* name : {"check1", "check2", "before1", "before2", "run1", "run2"})
     lab.commands[name] = [](Node&) { return 0; };
   lab.commands["fail"] = [](Node&) { return 1; };
-  lab.expect(1, with(kReboot, {"--check=fail", "--check=check1"}), "said fail");
-  lab.expect(1, with(kReboot, {"--check=check1", "--check=fail"}), "said fail");
+  lab.expect(1, with(kReboot, {"--ready=fail", "--ready=check1"}), "said fail");
+  lab.expect(1, with(kReboot, {"--ready=check1", "--ready=fail"}), "said fail");
   CHECK(lab.changed("drain").empty());
   lab.swarm.log.clear();
-  lab.expect(0, {"maintain", "--check=check1", "--check=check2", "--before=before1", "--before=before2", "--run=run1",
+  lab.expect(0, {"maintain", "--ready=check1", "--ready=check2", "--before=before1", "--before=before2", "--run=run1",
                  "--run=run2"});
   lab.swarm.log.resize(11);
   CHECK(lab.swarm.log == Words{"check1 b1", "check2 b1", "before1 b1", "before2 b1", "pause b1", "drain b1", "run1 b1",
@@ -104,8 +129,8 @@ TEST_CASE("a check that fails after a reboot holds back the next batch, also in 
   lab.commands["switch"] = [](Node&) { return 0; };
   lab.commands["synced"] = [](const Node& node) { return node.name == "a2" ? node.boots : 0; };
   const Words arguments = with(kCheckedReboot, {"--before", "switch"});
-  lab.expect(1, arguments, "for the check to pass on a2: said synced");
-  lab.expect(1, arguments, "for the check to pass on a2: said synced");
+  lab.expect(1, arguments, "for the command of --ready to succeed on a2: said synced");
+  lab.expect(1, arguments, "for the command of --ready to succeed on a2: said synced");
   CHECK(lab.changed("switch") == "b1 c1 a1 a2");
   lab.commands["synced"] = [](Node&) { return 0; };
   lab.kill_after("pause b2", arguments);

@@ -1,4 +1,5 @@
 // `maintain --apply` stops before a step that would cost a quorum, a last replica or data.
+#include "tests/support/given_stack.hpp"
 #include "tests/unit/cli/applying/situation.hpp"
 
 namespace cli::swarm_model {
@@ -29,7 +30,7 @@ TEST_CASE("a member goes down only when the others have caught up") {
   SUBCASE("the check also runs on the other members, which may have restarted by themselves") {
     for (Task& task : lab.swarm.tasks)
       if (task.node->name == "c2") task.since = kNever;
-    lab.expect(1, kCheckedReboot, "for the check to pass on c2");
+    lab.expect(1, kCheckedReboot, "for the command of --ready to succeed on c2");
     CHECK(lab.changed("drain") == "b1 c1 a1");
   }
   SUBCASE("the model notices what the check prevents") {
@@ -76,7 +77,7 @@ TEST_CASE("a paused node may have a member, and is paused again") {
 TEST_CASE("tasks beyond the members do not stand in for them") {
   Situation lab(with_holders("b3 c3"), {etcd("shop_etcd", kOnHolders, std::nullopt)});
   lab.swarm.by_others([&] { lab.swarm.service("shop_etcd").constraints.clear(); });
-  lab.expect(1, kCheckedReboot, "for the check to pass on c3");
+  lab.expect(1, kCheckedReboot, "for the command of --ready to succeed on c3");
   CHECK(lab.changed("drain").empty());
 }
 
@@ -141,7 +142,7 @@ TEST_CASE("no option for a service or a node switches off its quorum") {
   lab.expect(0, kCheckedReboot);
   lab.set_up("c2", false);
   lab.expect(1, with(kCheckedReboot, {"--allow=etcd", "--allow=missing:etcd", "--allow=missing:c2"}),
-             "etcd would keep 1 of its 3 members, and it needs 2");
+             "etcd would keep only 1 of its 3 members and needs 2");
 }
 
 TEST_CASE("a member does not move to a node that gets its label during the run") {
@@ -152,7 +153,7 @@ TEST_CASE("a member does not move to a node that gets its label during the run")
   };
   lab.expect(1, kCheckedReboot, "A task of shop_etcd would leave its data behind on a2");
   lab.accepted_harm = {"data shop_etcd"};
-  lab.expect(1, with(kCheckedReboot, {"--allow=data:shop_etcd"}), "for the check to pass on a3");
+  lab.expect(1, with(kCheckedReboot, {"--allow=data:shop_etcd"}), "for the command of --ready to succeed on a3");
 }
 
 TEST_CASE("consent to an interruption is not consent to lose data") {
@@ -219,7 +220,7 @@ TEST_CASE("members on hosts need a check, and all their nodes") {
   lab.expect(1, kReboot, "--allow unchecked:galera");
   lab.set_up("c2", false);
   lab.expect(1, kCheckedReboot, "The node c2 is down");
-  lab.expect(1, with(kCheckedReboot, {"--allow=missing:c2"}), "galera would keep 1");
+  lab.expect(1, with(kCheckedReboot, {"--allow=missing:c2"}), "galera would keep only 1");
   lab.set_up("c2", true);
   lab.expect(0, kCheckedReboot);
 }
@@ -232,7 +233,7 @@ TEST_CASE("a member on a host counts only while the Swarm has its node, also bes
   lab.swarm.quorums["galera"] = {2, {"a2", "b2", "c2"}};
   lab.write("cluster.toml", spec_of(nodes(), "[quorums.galera]\nmembers = [\"a2\", \"b2\", \"c2\"]\n"));
   lab.swarm.node("c2").up = lab.swarm.node("c2").listed = false;
-  lab.expect(1, with(kCheckedReboot, {"--allow=missing:a2"}), "Without a2, galera would keep 1");
+  lab.expect(1, with(kCheckedReboot, {"--allow=missing:a2"}), "Without a2, galera would keep only 1");
 }
 
 TEST_CASE("a declared quorum needs the majority of the members that the spec has") {
@@ -241,7 +242,7 @@ TEST_CASE("a declared quorum needs the majority of the members that the spec has
   Situation lab(nodes(), {one_member_each({.name = "shop_v1", .replicas = 3, .constraints = {kOnWorkers}})});
   lab.write("cluster.toml", spec_of(nodes(), more));
   lab.expect(1, with(kCheckedReboot, {"--allow=missing:shop_v2"}),
-             "votes would keep 2 of its 3 members, and it needs 3");
+             "votes would keep only 2 of its 3 members and needs 3");
 }
 
 TEST_CASE("members without a mount are not wiped in turn without a check") {
@@ -261,6 +262,30 @@ TEST_CASE("the last load balancer needs consent") {
   std::vector<Node> all = nodes();
   all.back().labels["role"] = "loadbalancer";
   Situation(all, {web(3)}).expect(1, {"maintain", "--dry-run"}, "Without c2, the ingress would stop");
+}
+
+TEST_CASE("the only load balancer of an edge's home is named in the order, and needs consent") {
+  const std::vector<Node> all = nodes() + balancers("a0 u0");
+  Situation lab(all, {web(3)});
+  lab.swarm.has_edge = true;
+  lab.write("cluster.toml", spec_of(all, kEdge));
+  const std::string remark =
+      "u0 (us.u) CAREFUL: this stops the ingress, because DNS keeps sending clients to the edge pop";
+  lab.expect(1, {"maintain", "--check"}, remark);
+  CHECK(test::GivenStack::words({"maintain", "cluster.toml"}).find(remark) != std::string::npos);
+  lab.expect(1, kReboot, "Without u0, the ingress would stop: DNS keeps sending clients to the edge pop");
+  CHECK(lab.changed("drain").find("u0") == std::string::npos);
+  lab.accepted_harm = {"ingress entry"};
+  lab.expect(0, with(kReboot, {"--allow=entry"}));
+}
+
+TEST_CASE("the two load balancers of an edge's home are not in one batch") {
+  const std::vector<Node> all = nodes() + balancers("a0 u0 u1");
+  Situation lab(all, {web(3)});
+  lab.swarm.has_edge = true;
+  lab.write("cluster.toml", spec_of(all, kEdge));
+  lab.expect(0, kReboot, "u1 (us.u)");
+  CHECK(lab.run({"maintain", "--check"}).output.find("u0, u1") == std::string::npos);
 }
 
 }  // namespace cli::swarm_model

@@ -4,7 +4,7 @@
 namespace cli::swarm_model {
 namespace {
 
-const Words kMigrateCall{"migrate"}, kCheckedMigration{"migrate", "--check", "synced"};
+const Words kMigrateCall{"migrate"}, kCheckedMigration{"migrate", "--ready", "synced"};
 
 Service on_each_worker(const std::string& name, const std::string& image) {
   return with_volume({.name = name, .image = image, .replicas = std::nullopt, .constraints = {kOnWorkers}});
@@ -39,6 +39,35 @@ TEST_CASE("a dry run of migrate changes nothing, and asks the machines") {
   lab.reached_as = {{"a1", "a3"}};
   lab.expect(1, kMigrateCall, "the engine of a1 says that its Swarm is inactive");
   CHECK(lab.swarm.log.empty());
+}
+
+TEST_CASE("--check before the spec changes nothing") {
+  Situation lab(nodes(), {});
+  lab.write("new.toml", spec_of(drained(nodes("a1* b1* c1*")) + nodes("a2 b2 c2")));
+  lab.write("cluster.toml", spec_of(nodes()));
+  lab.expect(0, {"migrate", "--check", "new.toml"}, "Drain a1");
+  CHECK(lab.swarm.log.empty());
+}
+
+TEST_CASE("a load balancer is replaced, and goes only after the change of DNS") {
+  Situation lab(nodes() + balancers("a0 u0") + outside("u1"), {web(3)});
+  lab.swarm.has_edge = true;
+  lab.write("cluster.toml", spec_of(nodes() + balancers("a0 u1"), kEdge));
+  lab.expect(1, {"migrate", "--check"}, "CAREFUL: u0 is a load balancer, and DNS may still send clients to it");
+  lab.expect(1, kMigrateCall, "--allow dns:u0");
+  CHECK(lab.changed("join") == "u1");
+  CHECK(lab.changed("drain").empty());
+  lab.accepted_harm = {"dns u0"};
+  lab.expect(0, {"migrate", "--allow=dns:u0"});
+  CHECK(lab.changed("remove") == "u0");
+}
+
+TEST_CASE("the only load balancer of an edge's home is not removed by the consent for DNS") {
+  Situation lab(nodes() + balancers("a0 u0") + nodes("u2"), {web(3)});
+  lab.swarm.has_edge = true;
+  lab.write("cluster.toml", spec_of(nodes() + balancers("a0") + nodes("u2"), kEdge));
+  lab.expect(1, {"migrate", "--allow=dns:u0"}, "Without u0, the ingress would stop");
+  CHECK(lab.changed("drain").empty());
 }
 
 TEST_CASE("a machine of another Swarm is not joined") {
@@ -124,7 +153,7 @@ TEST_CASE("no drain while a member is missing, or without a check") {
   Situation::keep_starting(lab.swarm.tasks.back());
   const Words arguments = with(kCheckedMigration, {"--allow=data:shop_etcd"});
   lab.expect(1, arguments, "shop_etcd runs 2 of 3 tasks");
-  lab.expect(1, with(arguments, {"--allow=missing:shop_etcd"}), "would keep 1 of its");
+  lab.expect(1, with(arguments, {"--allow=missing:shop_etcd"}), "would keep only 1 of its");
   CHECK(lab.changed("drain").empty());
 }
 

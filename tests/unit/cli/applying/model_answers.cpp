@@ -105,8 +105,9 @@ std::string spec_of(const std::vector<Node>& nodes, const std::string& more) {
     for (const auto& [key, value] : node.labels)
       if (key != "zone" && key != "region" && key != "role")
         labels += fmt::format("{}{} = \"{}\"", labels.empty() ? "" : ", ", key, value);
-    text += fmt::format("[[eu.{}.nodes]]\nhostname = \"{}\"\nrole = \"{}\"\navailability = \"{}\"\nlabels = {{ {} }}\n",
-                        node.name[0], node.name, node.role, node.availability, labels);
+    text += fmt::format("[[{}.{}.nodes]]\nhostname = \"{}\"\nrole = \"{}\"\navailability = \"{}\"\nlabels = {{ {} }}\n",
+                        node.region(), node.name[0], node.name, node.is_balancer() ? "loadbalancer" : node.role,
+                        node.availability, labels);
   }
   return text;
 }

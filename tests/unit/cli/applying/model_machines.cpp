@@ -225,11 +225,14 @@ std::vector<Node> nodes(const std::string& names, const Labels& labels) {
   for (const std::string& word : words_in(names)) {
     Node node{.name = word.substr(0, 2), .role = word.ends_with('*') ? "manager" : "worker", .labels = labels};
     node.id = "id" + node.name;
-    node.labels.insert({{"region", "eu"}, {"zone", "eu." + word.substr(0, 1)}, {"role", node.role}});
+    node.labels.insert(
+        {{"region", node.region()}, {"zone", node.region() + "." + word.substr(0, 1)}, {"role", node.role}});
     all.push_back(node);
   }
   return all;
 }
+
+std::vector<Node> balancers(const std::string& names) { return nodes(names, {{"role", "loadbalancer"}}); }
 
 std::vector<Node> drained(std::vector<Node> all) {
   for (Node& node : all) node.availability = "drain";

@@ -66,10 +66,14 @@ class Machines {
 
 /// Returns a node for each name, labelled as its spec says. A name begins with its zone; * marks a manager.
 std::vector<Node> nodes(const std::string& names = "a1* b1* c1* a2 b2 c2", const Labels& labels = {});
+std::vector<Node> balancers(const std::string& names);
 std::vector<Node> drained(std::vector<Node> all);
 /// Returns machines that have not joined.
 std::vector<Node> outside(const std::string& names);
 std::vector<Node> operator+(std::vector<Node> first, const std::vector<Node>& second);
+
+/// These lines of a spec go with Swarm::has_edge.
+inline const std::string kEdge = "[pop]\nkind = \"edge\"\nhome = [\"us\"]\np = { loadbalancer = 1 }\n";
 
 inline const std::string kOnWorkers = "node.role == worker";
 

@@ -61,6 +61,11 @@ std::vector<Node> random_nodes(Dice& dice, bool has_members_on_managers) {
   return all;
 }
 
+/// A plain layout has two in each region, so that a reboot needs no consent.
+std::vector<Node> random_balancers(Dice& dice, bool is_plain) {
+  return balancers(is_plain ? dice.word({"", "a0 b0 u0 u1"}) : dice.word({"", "u0", "a0 u0", "a0 b0 u0", "a0 u0 u1"}));
+}
+
 std::vector<Service> random_services(Dice& dice, bool is_plain) {
   Service front = web(2 + dice.below(3));
   front.spread = dice.percent(50);
@@ -86,10 +91,11 @@ std::vector<Node> random_target(Dice& dice, Swarm& swarm, bool is_plain) {
     Node &old = dice.one_of(target), &other = dice.one_of(target);
     const std::string how = dice.word({"replace", "replace", "swap", "label"});
     if (old.name[1] > '4' || (is_plain && (old.name[1] == '2' || other.name[1] == '2'))) continue;
+    if ((old.is_balancer() || other.is_balancer()) && (is_plain || how != "replace")) continue;
     if (how == "label") old.labels = {{"disk", "ssd"}};
     if (how == "swap") std::swap(old.role, other.role);
     if (how != "replace") continue;
-    old.name[1] += 4;
+    old.name[1] = old.name[1] == '0' ? '9' : static_cast<char>(old.name[1] + 4);
     swarm.nodes.push_back(outside(old.name).front());
   }
   return target;
@@ -138,7 +144,7 @@ std::set<std::string> offers_in(const std::string& output) {
 
 bool is_accepted(const std::string& harm, const std::set<std::string>& allowed) {
   const std::string kind = harm.substr(0, harm.find(' ')), name = harm.substr(kind.size() + 1);
-  if (kind == "replica") return allowed.contains(name);
+  if (kind == "replica" || kind == "ingress") return allowed.contains(name);
   return allowed.contains(kind + ":" + name) ||
          (name == "etcd" && (allowed.contains("quorum:shop_etcd") || allowed.contains("unseen:shop_etcd")));
 }
@@ -153,14 +159,16 @@ class RandomRun {
         dice_.word(with({"host", "label", "full", "global"}, is_plain_ ? Words() : Words{"loose", "managers"}));
     std::vector<Service> services = random_members(dice_, kind);
     for (const Service& service : random_services(dice_, is_plain_)) services.push_back(service);
-    Machines lab(random_nodes(dice_, kind == "managers"), services);
+    const std::vector<Node> entry = random_balancers(dice_, is_plain_);
+    Machines lab(random_nodes(dice_, kind == "managers") + entry, services);
+    const bool has_edge = !entry.empty() && dice_.percent(60);
     if (!is_plain_ && dice_.percent(15)) lab.swarm.node("b2").availability = "pause";
-    const Words command = prepare(lab);
+    const Words command = prepare(lab, has_edge ? kEdge : "");
     const Ended ended = operate(lab, command);
     INFO(story_);
     const bool has_ended = ended.code == 0 || ended.output.find("the migration is incomplete") != std::string::npos;
     // A member on a node without its data never catches up.
-    const bool lacks_member = ended.output.find("for the check to pass") != std::string::npos;
+    const bool lacks_member = ended.output.find("for the command of --ready to succeed") != std::string::npos;
     CHECK((is_disturbed_ || (is_plain_ ? ended.code == 0 && allowed_.empty() : has_ended || lacks_member)));
     for (const Service& before : services)
       for (const Service& after : lab.swarm.services)
@@ -169,23 +177,27 @@ class RandomRun {
   }
 
  private:
-  Words prepare(Machines& lab) {
+  /// Only the spec knows an edge.
+  Words prepare(Machines& lab, const std::string& edge) {
+    lab.swarm.has_edge = !edge.empty();
     lab.before_look = [&] { maybe_disturb(lab, 2); };
     lab.after_change = [&](const std::string& change) {
       maybe_disturb(lab, change.starts_with("install") ? 10 : 3);
       return is_disturbed_ && dice_.percent(6);
     };
     if (dice_.percent(50)) {
-      lab.write("cluster.toml", spec_of(random_target(dice_, lab.swarm, is_plain_)));
-      return {"migrate", "--check=synced"};
+      lab.write("cluster.toml", spec_of(random_target(dice_, lab.swarm, is_plain_), edge));
+      return {"migrate", "--ready=synced"};
     }
     const std::vector<Node> all(lab.swarm.nodes.begin(), lab.swarm.nodes.end());
     if (dice_.percent(50)) {
       lab.swarm.quorums["galera"] = {2, {"a1", "b2", "c2"}};
-      lab.write("cluster.toml", spec_of(all, "[quorums.galera]\nmembers = [\"a1\", \"b2\", \"c2\"]\n"));
+      lab.write("cluster.toml", spec_of(all, "[quorums.galera]\nmembers = [\"a1\", \"b2\", \"c2\"]\n" + edge));
+    } else if (!edge.empty()) {
+      lab.write("cluster.toml", spec_of(all, edge));
     }
     const std::vector<Words> works{{"--reboot"}, {"--run=install 29.2.1"}, {"--run=install 29.2.1", "--reboot"}};
-    return with({"maintain", "--check=synced"}, dice_.one_of(works));
+    return with({"maintain", "--ready=synced"}, dice_.one_of(works));
   }
 
   void maybe_disturb(Machines& lab, int chance) {

@@ -52,6 +52,6 @@ inline Words with(Words words, const Words& more) {
   return words;
 }
 
-inline const Words kReboot{"maintain", "--reboot"}, kCheckedReboot = with(kReboot, {"--check", "synced"});
+inline const Words kReboot{"maintain", "--reboot"}, kCheckedReboot = with(kReboot, {"--ready", "synced"});
 
 }  // namespace cli::swarm_model

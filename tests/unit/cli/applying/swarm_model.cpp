@@ -118,9 +118,15 @@ int Swarm::members_of(const std::string& name) const {
   return static_cast<int>(up.size());
 }
 
+bool Swarm::serves_clients(const Node& node) {
+  return node.is_balancer() && node.is_ready() && node.availability != "drain";
+}
+
 std::set<std::string> Swarm::what_holds() const {
   std::set<std::string> holds;
   if (has_quorum()) holds.insert("quorum swarm");
+  for (const Node& each : nodes)
+    if (serves_clients(each) && (!has_edge || each.region() == "us")) holds.insert("ingress entry");
   for (const auto& [name, quorum] : quorums) {
     int up = 0;
     for (const std::string& member : quorum.members) up += members_of(member);
@@ -137,8 +143,13 @@ void Swarm::by_program(const std::function<void()>& change, bool for_good) {
   for (const Task& task : tasks)
     if (for_good && task.wanted && !task.service->mounts.empty() && task.service->homes.contains(task.node))
       with_data.push_back(&task);
+  std::vector<const Node*> in_dns;
+  for (const Node& each : nodes)
+    if (for_good && serves_clients(each)) in_dns.push_back(&each);
   change();
   stop_misplaced(true);
+  for (const Node* each : in_dns)
+    if (each->availability == "drain") harm.insert("dns " + each->name);
   std::ranges::set_difference(before, what_holds(), std::inserter(harm, harm.end()));
   for (const Task* task : with_data)
     if (!task->wanted && task->node->is_ready()) harm.insert("data " + task->service->name);

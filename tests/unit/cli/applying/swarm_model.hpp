@@ -31,6 +31,9 @@ struct Node {
   int boots = 0, back_at = 0, version = 1;
 
   bool is_ready() const { return up && member && listed; }
+  bool is_balancer() const { return labels.contains("role") && labels.at("role") == "loadbalancer"; }
+  /// The zone u is in the region us, and all others are in eu.
+  std::string region() const { return name.starts_with('u') ? "us" : "eu"; }
 };
 
 struct UpdatePolicy {
@@ -86,9 +89,11 @@ struct Swarm {
   std::list<Service> services;
   std::list<Task> tasks;
   std::map<std::string, Quorum> quorums;
+  bool has_edge = false;  // An edge outside the Swarm has its only home in the region us.
   int now = 0;
-  /// Each entry is a kind and a name: "quorum swarm", "quorum etcd", "replica shop_web", "data shop_db", "gap shop_web"
-  /// or "undrained a2".
+  /// Each entry is a kind and a name: "quorum swarm", "quorum etcd", "replica shop_web", "data shop_db", "gap
+  /// shop_web", "undrained a2", "ingress entry", or "dns u1" for a load balancer that is taken from its clients for
+  /// good.
   std::set<std::string> harm;
   Words log;  // of the program's actions, such as "drain a2"
   bool update_is_blamed = false;
@@ -112,6 +117,7 @@ struct Swarm {
  private:
   std::vector<Task*> tasks_of(const Service& service);
   bool serves(const Task& task) const;
+  static bool serves_clients(const Node& node);
   bool is_member(const Service& service) const;
   int members_of(const std::string& name) const;
   std::set<std::string> what_holds() const;

@@ -67,10 +67,10 @@ TEST_CASE("only a domain outside the zone needs a certificate of its own") {
   CHECK(has(text, "Point shop.example to ID.cdn.example; it needs a certificate of its own."));
 }
 
-TEST_CASE("the largest stop does not promise anything for edges, and a given one is judged") {
+TEST_CASE("the largest stop does not promise the distance of edges, and a given one is judged") {
   const std::string most = said({"simulate", "--max", "region"});
   CAPTURE(most);
-  CHECK(has(most, "edges not checked"));
+  CHECK(has(most, "how far the edges then are from a home"));
   CHECK_FALSE(has(most, "every goal stays met"));
   CHECK_FALSE(has(most, "2 regions with managers"));
   const std::string far = said({"simulate", "--max", "region", "--fail", "us.iad"});

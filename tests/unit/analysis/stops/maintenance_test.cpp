@@ -1,5 +1,5 @@
 // Compares the largest set that may be stopped with every subset.
-#include "planner/analysis/failure/maintenance.hpp"
+#include "planner/analysis/stops/maintenance.hpp"
 
 #include <doctest/doctest.h>
 
@@ -102,7 +102,7 @@ Question ask(std::mt19937& random, const model::Cluster& cluster) {
 }
 
 void check_set(const model::Cluster& cluster, const std::vector<Piece>& pieces, const Down& before,
-               const failure::LargestStop& stop, bool goals) {
+               const stops::LargestStop& stop, bool goals) {
   CHECK(static_cast<int>(stop.set.size()) + stop.without_managers == stop.largest);
   Down down = before;
   for (const std::string& id : stop.set) {
@@ -131,15 +131,15 @@ bool check_level(const model::Cluster& cluster, const Question& asked, const std
     const int most = most_stopped(counted, bearing, 0, asked.before, goals);
     const int truth = most < 0 ? 0 : most + free;
     some = some || (most > 0 && most < static_cast<int>(bearing.size()));
-    for (const std::int64_t steps : {failure::kMaintenanceSteps, std::int64_t{0}, std::int64_t{2}, std::int64_t{7}}) {
-      if (steps != failure::kMaintenanceSteps && !limits) continue;
+    for (const std::int64_t steps : {stops::kMaintenanceSteps, std::int64_t{0}, std::int64_t{2}, std::int64_t{7}}) {
+      if (steps != stops::kMaintenanceSteps && !limits) continue;
       CAPTURE(steps);
-      const failure::Maintenance found = failure::largest_stop(cluster, asked.failure, level, steps);
-      const failure::LargestStop& stop = goals ? found.with_goals : found.quorum_only;
+      const stops::Maintenance found = stops::largest_stop(cluster, asked.failure, level, steps);
+      const stops::LargestStop& stop = goals ? found.with_goals : found.quorum_only;
       CHECK(found.domains == static_cast<int>(pieces.size()));
       CHECK(stop.largest <= truth);
       CHECK(stop.at_most >= truth);
-      if (steps == failure::kMaintenanceSteps) CHECK(stop.largest == stop.at_most);
+      if (steps == stops::kMaintenanceSteps) CHECK(stop.largest == stop.at_most);
       stopped = stopped || stop.largest < stop.at_most;
       check_set(counted, pieces, asked.before, stop, goals);
       CHECK(found.missed.size() == cluster.goals.survive.size() - counted.goals.survive.size());

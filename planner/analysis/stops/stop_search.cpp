@@ -15,7 +15,7 @@
 //
 // Cost: exponential in the number of kinds at worst, so the search counts its steps.
 // Source: own.
-#include "planner/analysis/failure/stop_search.hpp"
+#include "planner/analysis/stops/stop_search.hpp"
 
 #include <algorithm>
 
@@ -23,7 +23,7 @@
 #include "planner/analysis/quorum/worst_loss.hpp"
 #include "planner/base/text/index.hpp"
 
-namespace planner::failure {
+namespace planner::stops {
 
 links::StateBefore StopSearch::state() const {
   links::StateBefore now = before;
@@ -36,7 +36,7 @@ links::StateBefore StopSearch::state() const {
 }
 
 capacity::Stopped StopSearch::stopped() const {
-  capacity::Stopped now = needs->before();
+  capacity::Stopped now = candidates->before();
   for (std::size_t kind = 0; kind < kinds.size(); ++kind)
     for (int i = 0; i < taken[kind]; ++i) {
       for (const model::NodeIndex node : kinds[kind].members[at(i)].nodes) now.nodes[node] = true;
@@ -80,7 +80,7 @@ bool StopSearch::holds() const {
   const links::StateBefore now = state();
   if (!quorum_holds(now)) return false;
   if (goals && !std::ranges::all_of(counted, [&](const auto* goal) { return goal_holds(*goal, now); })) return false;
-  return needs == nullptr || needs->met(stopped(), goals);
+  return candidates == nullptr || candidates->may_stop(stopped(), goals);
 }
 
 namespace {
@@ -206,9 +206,9 @@ LargestStop find_largest(StopSearch plan, bool goals, bool overlapping) {
       if (!bears) ++result.without_managers;
     }
   std::ranges::sort(result.set);
-  const bool proved = plan.steps >= 0 && (plan.needs == nullptr || !plan.needs->undecided());
+  const bool proved = plan.steps >= 0 && (plan.candidates == nullptr || !plan.candidates->is_undecided());
   result.at_most = proved ? result.largest : bound + plan.free;
   return result;
 }
 
-}  // namespace planner::failure
+}  // namespace planner::stops

@@ -8,7 +8,7 @@
 // after a spreads them again, so that one keeps running.
 //
 // Cost: a few sets for each batch, and a few runs of the scheduler over all batches. Source: docs/model.md.
-#include "planner/analysis/failure/reboot_order.hpp"
+#include "planner/analysis/stops/reboot_order.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -16,12 +16,12 @@
 #include <set>
 #include <span>
 
-#include "planner/analysis/failure/maintenance.hpp"
 #include "planner/analysis/failure/swarm_layout.hpp"
 #include "planner/analysis/placement/orchestrator.hpp"
+#include "planner/analysis/stops/maintenance.hpp"
 #include "planner/base/text/index.hpp"
 
-namespace planner::failure {
+namespace planner::stops {
 namespace {
 
 using placement::NodeIndex;
@@ -30,27 +30,27 @@ using placement::ServiceIndex;
 constexpr std::uint64_t kOrderSeeds = 20;
 constexpr std::int64_t kOrderSteps = 10'000'000;  // nodes and tasks looked at by the scheduler
 
-Failure nothing_fails(const model::Topology& topology) { return read_failure(topology, {}).failure; }
-
-RebootBatch manager_batch(const model::Cluster& cluster, model::NodeIndex manager, ServiceNeeds* needs) {
-  Failure failure = nothing_fails(cluster.topology);
+RebootBatch manager_batch(const StopCheck& check, model::NodeIndex manager) {
+  const model::Cluster& cluster = check.layout().cluster;
+  failure::Failure failure = check.before();
   if (!failure.down[manager])  // those that are down come first, so they are back
     for (const model::NodeIndex other : model::managers_down(cluster.topology)) failure.down[other] = false;
   failure.down[manager] = true;
-  const StopJudged judged = judge_stop(cluster, failure, needs);
-  const NeedsBroken& broken = judged.needs;
-  return {{manager}, judged.quorum, !broken.any(), judged.goals.empty() && broken.goals.empty(), broken};
+  const Stop stop{{manager}, &failure};
+  StopJudged judged = judge_stop(cluster, failure, check.outlook_of(stop));
+  return {
+      {manager}, judged.quorum, check.spares_application(stop, false), judged.goals.empty(), std::move(judged.outlook)};
 }
 
 struct ZoneBatches {
-  ServiceNeeds& needs;
+  const StopCheck& check;
   std::vector<RebootBatch>& batches;
 
   /// A store that tolerates more may still lose its primary and the standby that was to take over.
   bool takes_one_member_each(std::span<const model::NodeIndex> nodes) const {
-    const application::Application& all = needs.application();
+    const application::Application& all = check.application();
     if (application::find_part(all, application::PartKind::quorum) == nullptr) return true;
-    const application::HostLoss loss = needs.loss_with(nodes);
+    const application::HostLoss loss = check.parts().loss_with(nodes);
     const application::LossEvaluator judge(all, loss);
     return std::ranges::none_of(all.parts, [&](const application::Part& part) {
       return part.kind == application::PartKind::quorum && part.checked() &&
@@ -64,7 +64,8 @@ struct ZoneBatches {
     while (least < most) {
       const int middle = std::min(2 * least + 1, least + (most - least + 1) / 2);
       const std::span<const model::NodeIndex> together = std::span(nodes).subspan(first, at(middle));
-      if (needs.met_without(together, goals) && (middle == 1 || takes_one_member_each(together)))
+      if (check.spares_application({{together.begin(), together.end()}}, goals) &&
+          (middle == 1 || takes_one_member_each(together)))
         least = middle;
       else
         most = middle - 1;
@@ -80,7 +81,8 @@ struct ZoneBatches {
       if (count == 0) count = most_together(nodes, first, false);
       batch.services = count > 0;
       for (int i = 0; i < std::max(count, 1); ++i) batch.nodes.push_back(nodes[first++]);
-      if (count == 0) batch.needs = needs.broken_without(batch.nodes.front());
+      batch.outlook = check.outlook_of({batch.nodes});
+      batch.quorum = batch.outlook.find(HarmKind::outage, "swarm") == nullptr;
       batches.push_back(std::move(batch));
     }
   }
@@ -89,7 +91,7 @@ struct ZoneBatches {
 /// Runs the scheduler through the order.
 class Rehearsed {
  public:
-  Rehearsed(const SwarmLayout& swarm, const std::vector<RebootBatch>& batches, const model::Topology& topology)
+  Rehearsed(const failure::SwarmLayout& swarm, const std::vector<RebootBatch>& batches, const model::Topology& topology)
       : swarm_(swarm) {
     std::map<std::string, NodeIndex> nodes;
     for (const NodeIndex node : swarm.layout.nodes.indices())
@@ -162,7 +164,7 @@ class Rehearsed {
     return services;
   }
 
-  const SwarmLayout& swarm_;
+  const failure::SwarmLayout& swarm_;
   std::vector<std::vector<NodeIndex>> batches_;
 };
 
@@ -180,8 +182,9 @@ std::map<model::PlaceIndex, std::vector<model::NodeIndex>> others_by_zone(const 
 
 }  // namespace
 
-RebootOrder reboot_order(const model::Cluster& cluster, const stackfile::Stack& stack, ServiceNeeds* needs,
-                         std::string_view leader) {
+RebootOrder reboot_order(StopCheck& check, std::string_view leader) {
+  const model::Cluster& cluster = check.layout().cluster;
+  const stackfile::Stack& stack = check.layout().stack;
   const model::Topology& topology = cluster.topology;
   RebootOrder order;
   std::vector<model::NodeIndex> managers = model::managers_of(topology);
@@ -189,22 +192,18 @@ RebootOrder reboot_order(const model::Cluster& cluster, const stackfile::Stack& 
                         [&](model::NodeIndex manager) { return topology.nodes[manager].id != leader; });
   std::stable_partition(managers.begin(), managers.end(),
                         [&](model::NodeIndex manager) { return topology.pools[topology.nodes[manager].pool].down; });
-  if (needs != nullptr) needs->expect_moves();
-  for (const model::NodeIndex manager : managers) order.batches.push_back(manager_batch(cluster, manager, needs));
-  for (const auto& [zone, nodes] : others_by_zone(topology)) {
-    if (needs != nullptr)
-      ZoneBatches{*needs, order.batches}.add(nodes);
-    else
-      order.batches.push_back({nodes});
-  }
+  check.expect_moves();
+  for (const model::NodeIndex manager : managers) order.batches.push_back(manager_batch(check, manager));
+  for (const auto& [zone, nodes] : others_by_zone(topology)) ZoneBatches{check, order.batches}.add(nodes);
   const auto has_several = [](const model::Service& each) { return !each.is_global() && each.count() > 1; };
-  if (needs == nullptr || !needs->has_services() || std::ranges::none_of(stack.services, has_several)) return order;
-  const Failure none = nothing_fails(topology);
-  const SwarmLayout swarm = swarm_layout(cluster, stack, none, simulate_failure(cluster, {}, none));
+  if (!check.has_services() || std::ranges::none_of(stack.services, has_several)) return order;
+  const failure::Failure& none = check.before();
+  const failure::SwarmLayout swarm =
+      failure::swarm_layout(cluster, stack, none, failure::simulate_failure(cluster, {}, none));
   for (const ServiceIndex service : Rehearsed(swarm, order.batches, topology).gathered())
-    if (quorum_of(cluster, stack.services[at(service.value())]) == nullptr)
-      order.spread_again.push_back(force_update_of(stack, at(service.value())));
+    if (failure::quorum_of(cluster, stack.services[at(service.value())]) == nullptr)
+      order.spread_again.push_back(failure::force_update_of(stack, at(service.value())));
   return order;
 }
 
-}  // namespace planner::failure
+}  // namespace planner::stops

@@ -1,6 +1,6 @@
 // What services ask of the nodes that go on: against the scheduler's own placements, and the largest stop against every
 // subset.
-#include "planner/analysis/failure/service_needs.hpp"
+#include "planner/analysis/stops/stop_check.hpp"
 
 #include <doctest/doctest.h>
 
@@ -8,15 +8,16 @@
 #include <map>
 #include <random>
 
-#include "planner/analysis/failure/maintenance.hpp"
 #include "planner/analysis/failure/swarm_layout.hpp"
 #include "planner/analysis/placement/orchestrator.hpp"
+#include "planner/analysis/stops/maintenance.hpp"
+#include "planner/analysis/stops/stop_candidates.hpp"
 #include "planner/base/text/index.hpp"
 #include "planner/input/layout/read_cluster.hpp"
 #include "tests/support/judge.hpp"
 #include "tests/support/random_cases.hpp"
 
-namespace planner::test::service_needs_test {
+namespace planner::test::stop_check_test {
 namespace {
 
 struct Judged {
@@ -29,19 +30,20 @@ struct Judged {
     cluster = std::move(*reading.cluster);
     stack = stackfile::make_stack(cluster);
   }
+  migration::Side side() const { return {"spec.toml", cluster, stack}; }
   failure::Failure fail(const std::vector<std::string>& names) const {
     failure::FailureReading reading = failure::read_failure(cluster.topology, {names, {}, {}});
     REQUIRE(reading.errors.empty());
     return reading.failure;
   }
-  failure::Maintenance most(const std::string& level, const std::vector<std::string>& failed = {}) const {
+  stops::Maintenance most(const std::string& level, const std::vector<std::string>& failed = {}) const {
     const failure::Failure failure = fail(failed);
-    failure::ServiceNeeds needs(cluster, stack, failure);
-    return failure::largest_stop(cluster, failure, level, failure::kMaintenanceSteps, &needs);
+    const stops::StopCheck check(side(), failure);
+    return stops::largest_stop(cluster, failure, level, stops::kMaintenanceSteps, &check);
   }
-  failure::StopJudged judge(const std::vector<std::string>& names) const {
-    failure::ServiceNeeds needs(cluster, stack, fail({}));
-    return failure::judge_stop(cluster, fail(names), &needs);
+  stops::StopJudged judge(const std::vector<std::string>& names) const {
+    const failure::Failure failure = fail(names);
+    return stops::judge_stop(cluster, failure, stops::StopCheck(side()).outlook_of({.failure = &failure}));
   }
 };
 
@@ -62,7 +64,7 @@ TEST_CASE("a set that may be stopped leaves a task running wherever the schedule
     const failure::Failure none = judged.fail({});
     const failure::Simulation simulation = failure::simulate_failure(judged.cluster, {}, none);
     const failure::SwarmLayout swarm = failure::swarm_layout(judged.cluster, judged.stack, none, simulation);
-    failure::ServiceNeeds needs(judged.cluster, judged.stack, none);
+    const stops::StopCheck check(judged.side());
     for (int round = 0; round < test::cases(40); ++round) {
       failure::Failure stopped = none;
       std::map<std::string, bool> is_stopped;
@@ -81,7 +83,7 @@ TEST_CASE("a set that may be stopped leaves a task running wherever the schedule
             running += state.services[web].on_node[node];
         some_dark = some_dark || running == 0;
       }
-      const bool shown = !needs.broken(stopped).interrupted.empty();
+      const bool shown = !check.outlook_of({.failure = &stopped}).interrupted().empty();
       if (some_dark) CHECK(shown);
       ++(shown ? interrupted : kept);
     }
@@ -102,10 +104,11 @@ TEST_CASE("the largest stop with services equals every subset of the nodes") {
       const Judged judged(goals + kZones + service);
       const auto nodes = judged.cluster.topology.nodes.size();
       const failure::Failure none = judged.fail({});
-      failure::ServiceNeeds needs(judged.cluster, judged.stack, none);
+      const stops::StopCheck check(judged.side());
+      const stops::StopCandidates candidates(check);
       int most = 0;
       for (unsigned set = 0; set < 1u << nodes; ++set) {
-        capacity::Stopped stopped = failure::without_tasks(none);
+        capacity::Stopped stopped = stops::without_tasks(none);
         int managers = 0, size = 0;
         for (const model::NodeIndex node : stopped.nodes.indices())
           if ((set >> node.value() & 1) != 0) {
@@ -114,9 +117,9 @@ TEST_CASE("the largest stop with services equals every subset of the nodes") {
             managers += model::role_of(judged.cluster.topology, node) == model::Role::manager ? 1 : 0;
           }
         if (size <= most || managers > (goals.empty() ? 1 : 0)) continue;  // three managers: one may be away, or none
-        if (needs.met(stopped, true)) most = size;
+        if (candidates.may_stop(stopped, true)) most = size;
       }
-      const failure::Maintenance found = judged.most("node");
+      const stops::Maintenance found = judged.most("node");
       CHECK(found.with_goals.largest == most);
       CHECK(found.with_goals.at_most == most);
       CHECK(found.with_goals.set.size() + found.with_goals.others.size() == at(most));
@@ -127,7 +130,7 @@ TEST_CASE("the largest stop with services equals every subset of the nodes") {
 TEST_CASE("goals that are missed already are named, and the answer goes on without them") {
   const Judged judged("[goals]\nsurvive = { zone = 2 }\ncapacity = { zone = 2 }\n" + std::string(kZones) +
                       web("replicas = 10\nreserve = { cpus = 2 }"));
-  const failure::Maintenance found = judged.most("node");
+  const stops::Maintenance found = judged.most("node");
   CHECK(found.missed == std::vector<std::string>{"survive.zone", "capacity.zone"});
   CHECK(found.with_goals.set.size() == 1);
   CHECK(found.with_goals.largest == 4);  // a manager, a load balancer, two of seven workers: five hold ten tasks
@@ -139,11 +142,11 @@ TEST_CASE("a given set: what stopping it breaks") {
   CHECK(judged.judge({"fra-b-worker-1"}).allowed());
   CHECK(judged.judge({"fra-a-manager-1"}).goals == std::vector<std::string>{"survive.zone"});
   CHECK_FALSE(judged.judge({"fra-a-manager-1", "fra-b-manager-1"}).quorum);
-  CHECK(judged.judge({"fra:loadbalancer"}).needs.traffic);
-  const failure::StopJudged all = judged.judge({"fra:worker"});
-  CHECK(all.needs.room);
-  CHECK(all.needs.interrupted == std::vector<std::string>{"web"});
-  CHECK(all.needs.goals == std::vector<std::string>{"capacity.zone"});
+  CHECK(judged.judge({"fra:loadbalancer"}).outlook.ingress() != nullptr);
+  const stops::StopJudged all = judged.judge({"fra:worker"});
+  CHECK(all.outlook.has(stops::HarmKind::no_room));
+  CHECK(all.outlook.interrupted() == std::vector<std::string>{"web"});
+  CHECK(all.goals == std::vector<std::string>{"capacity.zone"});
 }
 
-}  // namespace planner::test::service_needs_test
+}  // namespace planner::test::stop_check_test

@@ -4,14 +4,14 @@
 #include <string>
 #include <vector>
 
-#include "planner/analysis/failure/maintenance.hpp"
-#include "planner/analysis/failure/service_needs.hpp"
 #include "planner/analysis/links/parting_loss.hpp"
 #include "planner/analysis/quorum/domains.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
+#include "planner/analysis/stops/maintenance.hpp"
+#include "planner/analysis/stops/stop_candidates.hpp"
 #include "planner/base/model/cluster.hpp"
 
-namespace planner::failure {
+namespace planner::stops {
 
 struct Stoppable {
   std::string id;
@@ -38,7 +38,7 @@ struct StopSearch {
   int free = 0;  // domains without managers or routing: stopping them is always safe
   bool goals = true;
   std::int64_t steps = 0;
-  ServiceNeeds* needs = nullptr;
+  const StopCandidates* candidates = nullptr;
   std::vector<const model::SurvivalGoal*> counted = {};  // goals that hold while nothing more is stopped
   std::vector<int> taken = {}, best_taken = {};
   int best = -1;
@@ -51,8 +51,8 @@ struct StopSearch {
   bool goal_holds(const model::SurvivalGoal& goal, const links::StateBefore& now) const;
 };
 
-/// With `goals` every survival and capacity goal in `counted` and `needs` must hold too. `overlapping`: a manager may
-/// be in two members.
+/// With `goals` every survival and capacity goal in `counted` and in the check must hold too. `overlapping`: a manager
+/// may be in two members.
 LargestStop find_largest(StopSearch search, bool goals, bool overlapping);
 
 struct OthersStopped {
@@ -61,7 +61,7 @@ struct OthersStopped {
 };
 
 /// Applies in addition to `stopped`. One step tries one set.
-OthersStopped stop_others(const model::Cluster& cluster, ServiceNeeds& needs, const capacity::Stopped& stopped,
-                          bool goals, std::int64_t steps);
+OthersStopped stop_others(const model::Cluster& cluster, const StopCandidates& candidates,
+                          const capacity::Stopped& stopped, bool goals, std::int64_t steps);
 
-}  // namespace planner::failure
+}  // namespace planner::stops

@@ -9,10 +9,10 @@
 
 #include "planner/analysis/capacity/capacity_model.hpp"
 #include "planner/analysis/failure/failure.hpp"
-#include "planner/analysis/failure/service_needs.hpp"
+#include "planner/analysis/stops/stop_check.hpp"
 #include "planner/base/model/cluster.hpp"
 
-namespace planner::failure {
+namespace planner::stops {
 
 /// Names of services in the stack.
 struct StopRisks {
@@ -36,7 +36,7 @@ struct Maintenance {
   int domains = 0;          // domains of the level that the failure left up
   LargestStop with_goals;   // keeps the quorum, the needs of the services and every goal that is met now
   LargestStop quorum_only;  // keeps only the quorum
-  std::optional<LargestStop> with_services;  // keeps the quorum and the needs of the services; nullopt without `needs`
+  std::optional<LargestStop> with_services;  // keeps the quorum and the needs of the services; nullopt without `check`
   std::vector<std::string> missed;           // goals and needs that are missed already; the answers ignore them
   bool reserves = false;                     // some service reserves resources; if not, any node has room for all
   std::vector<std::string> unsized = {};     // reserved resources that some node gives no size for
@@ -45,16 +45,17 @@ struct Maintenance {
   bool room = true;       // every task has a place before the stop
 };
 
-/// Applies in addition to `failure`, whose cuts are ignored. Needs at least one manager. `needs` must start from the
+/// Applies in addition to `failure`, whose cuts are ignored. Needs at least one manager. `check` must start from the
 /// same failure; without it only the managers are judged.
-Maintenance largest_stop(const model::Cluster& cluster, const Failure& failure, std::string_view level,
-                         std::int64_t steps = kMaintenanceSteps, ServiceNeeds* needs = nullptr);
+Maintenance largest_stop(const model::Cluster& cluster, const failure::Failure& failure, std::string_view level,
+                         std::int64_t steps = kMaintenanceSteps, const StopCheck* check = nullptr);
 
 /// What a failure breaks that holds without it.
 struct StopJudged {
   bool quorum = true;              // the quorum is kept
-  std::vector<std::string> goals;  // survival goals that are no longer met: "survive.zone"
-  NeedsBroken needs;
+  std::vector<std::string> goals;  // goals that are no longer met: "survive.zone", "capacity.zone"
+  Outlook outlook;
+  std::vector<std::string> lost_quorums = {};  // those of the outlook, and those that a simulation finds lost
   std::vector<std::string> edges = {};  // "no home serves pop.ams"; whoever knows the edges adds them
   std::vector<std::string> networks = {};  // from a forecast: those without addresses for new tasks
   /// A goal that plans for this loss: "survive.zone". The stop may then use up the goals: none promises a second loss.
@@ -62,18 +63,18 @@ struct StopJudged {
   std::vector<std::string> broken = {};  // goals that the stop itself breaks, each with its reason; from a simulation
   bool holds = true;                     // ApplicationAfter::holds of that simulation
 
-  bool uses_up_goals() const { return !goals.empty() || !needs.goals.empty(); }
+  bool uses_up_goals() const { return !goals.empty(); }
+  bool spares_application() const { return outlook.outages().empty() && !outlook.has(HarmKind::no_room); }
   bool allowed() const {
-    return quorum && holds && !needs.any() && edges.empty() && networks.empty() && broken.empty() &&
+    return quorum && holds && spares_application() && edges.empty() && networks.empty() && broken.empty() &&
            (!uses_up_goals() || !covered_by.empty());
   }
 };
 
-/// Judges whether everything in `failure` may be stopped together. `needs` must start with nothing stopped; without it
-/// only the managers are judged.
-StopJudged judge_stop(const model::Cluster& cluster, const Failure& failure, ServiceNeeds* needs);
+/// Adds the quorum and the goals of the managers to the `outlook` for stopping everything in `failure` together.
+StopJudged judge_stop(const model::Cluster& cluster, const failure::Failure& failure, Outlook outlook);
 
 /// The first goal whose losses hold everything that fails or is drained; empty if there is none.
-std::string covering_goal(const model::Cluster& cluster, const Failure& failure);
+std::string covering_goal(const model::Cluster& cluster, const failure::Failure& failure);
 
-}  // namespace planner::failure
+}  // namespace planner::stops

@@ -15,10 +15,10 @@
 #include <numeric>
 #include <tuple>
 
-#include "planner/analysis/failure/stop_search.hpp"
+#include "planner/analysis/stops/stop_search.hpp"
 #include "planner/base/text/index.hpp"
 
-namespace planner::failure {
+namespace planner::stops {
 namespace {
 
 /// Judging a set visits every node, so with more groups than this they are not tried one by one.
@@ -27,7 +27,7 @@ constexpr std::size_t kFewGroups = 200;
 constexpr int kMostObstacles = 10;
 
 struct Search {
-  ServiceNeeds& needs;
+  const StopCandidates& candidates;
   const capacity::Stopped& stopped;
   bool goals;
   std::int64_t steps;
@@ -51,7 +51,7 @@ bool Search::holds() {
   capacity::Stopped now = stopped;
   for (std::size_t group = 0; group < groups.size(); ++group)
     for (int i = 0; i < taken[group]; ++i) now.nodes[groups[group][at(i)]] = true;
-  return needs.met(now, goals);
+  return candidates.may_stop(now, goals);
 }
 
 void Search::keep_best() {
@@ -111,7 +111,7 @@ void Search::fill_in_strides(bool backwards) {
         rest.push_back(node);
     }
   }
-  rest = needs.sparing_last_tasks(now, rest);
+  rest = candidates.sparing_last_tasks(now, rest);
   std::size_t first = 0;
   for (int obstacles = 0; first < rest.size() && obstacles < kMostObstacles; ++obstacles) {
     const std::vector<int> before = taken;
@@ -146,10 +146,11 @@ bool Search::find_larger(std::size_t group, int more) {
 }
 
 /// Groups nodes by pool, kind in the capacity model, declared domains, and the services that run on them.
-std::vector<std::vector<model::NodeIndex>> group_nodes(const model::Topology& topology, const ServiceNeeds& needs,
+std::vector<std::vector<model::NodeIndex>> group_nodes(const model::Topology& topology,
+                                                       const StopCandidates& candidates,
                                                        const capacity::Stopped& stopped) {
   IndexedVector<model::NodeIndex, std::vector<int>> traits(topology.nodes.size());
-  for (const capacity::NodeRange& run : needs.model().runs) {
+  for (const capacity::NodeRange& run : candidates.check.reserves().model().runs) {
     if (topology.pools[run.pool].scaling) continue;
     for (const model::NodeIndex node : IndexRange(run.first, run.count)) traits[node].push_back(-1 - run.kind);
   }
@@ -158,8 +159,8 @@ std::vector<std::vector<model::NodeIndex>> group_nodes(const model::Topology& to
       for (const model::NodeIndex node : topology.domains[domain].nodes) traits[node].push_back(domain.value());
   std::map<std::tuple<model::PoolIndex, std::vector<int>, std::vector<int>>, std::vector<model::NodeIndex>> groups;
   for (const model::NodeIndex node : topology.nodes.indices())
-    if (!stopped.nodes[node] && needs.concern(node) && model::role_of(topology, node) != model::Role::manager)
-      groups[{topology.nodes[node].pool, traits[node], needs.traits_of(node)}].push_back(node);
+    if (!stopped.nodes[node] && candidates.matters(node) && model::role_of(topology, node) != model::Role::manager)
+      groups[{topology.nodes[node].pool, traits[node], candidates.traits_of(node)}].push_back(node);
   std::vector<std::vector<model::NodeIndex>> result;
   for (auto& [key, nodes] : groups) result.push_back(std::move(nodes));
   return result;
@@ -167,15 +168,15 @@ std::vector<std::vector<model::NodeIndex>> group_nodes(const model::Topology& to
 
 }  // namespace
 
-OthersStopped stop_others(const model::Cluster& cluster, ServiceNeeds& needs, const capacity::Stopped& stopped,
-                          bool goals, std::int64_t steps) {
+OthersStopped stop_others(const model::Cluster& cluster, const StopCandidates& candidates,
+                          const capacity::Stopped& stopped, bool goals, std::int64_t steps) {
   const model::Topology& topology = cluster.topology;
   OthersStopped result;
   for (const model::NodeIndex node : topology.nodes.indices())
-    if (!stopped.nodes[node] && !needs.concern(node) && model::role_of(topology, node) != model::Role::manager)
+    if (!stopped.nodes[node] && !candidates.matters(node) && model::role_of(topology, node) != model::Role::manager)
       result.nodes.push_back(node);
   const auto free = static_cast<int>(result.nodes.size());
-  Search search{needs, stopped, goals, steps, group_nodes(topology, needs, stopped)};
+  Search search{candidates, stopped, goals, steps, group_nodes(topology, candidates, stopped)};
   search.taken.assign(search.groups.size(), 0);
   search.best = search.taken;
   search.room_from.assign(search.groups.size() + 1, 0);
@@ -194,7 +195,7 @@ OthersStopped stop_others(const model::Cluster& cluster, ServiceNeeds& needs, co
       if (!search.find_larger(0, sum(search.best) + 1)) break;
       search.best = search.taken;
     } while (search.steps > 0);
-    result.at_most = free + (search.steps > 0 && !needs.undecided() ? sum(search.best) : all);
+    result.at_most = free + (search.steps > 0 && !candidates.is_undecided() ? sum(search.best) : all);
   } else {
     result.at_most = free;
   }
@@ -204,4 +205,4 @@ OthersStopped stop_others(const model::Cluster& cluster, ServiceNeeds& needs, co
   return result;
 }
 
-}  // namespace planner::failure
+}  // namespace planner::stops

@@ -1,4 +1,4 @@
-#include "planner/analysis/failure/reboot_order.hpp"
+#include "planner/analysis/stops/reboot_order.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <set>
 
-#include "planner/analysis/failure/maintenance.hpp"
+#include "planner/analysis/stops/maintenance.hpp"
 #include "planner/base/text/index.hpp"
 #include "planner/input/layout/read_cluster.hpp"
 #include "tests/support/judge.hpp"
@@ -15,7 +15,7 @@ namespace planner::test::reboot_order_test {
 namespace {
 
 /// Three zones with a manager and four workers each; a worker has room for one task.
-failure::RebootOrder order_of(int replicas) {
+stops::RebootOrder order_of(int replicas) {
   std::string text = "[fra]\n";
   for (const char zone : {'a', 'b', 'c'})
     text += fmt::format("{} = {{ managers = 1, workers = {{ count = 4, cpus = 4 }} }}\n", zone);
@@ -24,10 +24,10 @@ failure::RebootOrder order_of(int replicas) {
   REQUIRE(reading.cluster.has_value());
   const model::Cluster& cluster = *reading.cluster;
   const stackfile::Stack stack = stackfile::make_stack(cluster);
-  failure::ServiceNeeds needs(cluster, stack, failure::read_failure(cluster.topology, {}).failure);
-  failure::RebootOrder order = failure::reboot_order(cluster, stack, &needs);
+  stops::StopCheck check(migration::Side{"spec.toml", cluster, stack});
+  stops::RebootOrder order = stops::reboot_order(check);
   std::set<int> nodes;
-  for (const failure::RebootBatch& batch : order.batches)
+  for (const stops::RebootBatch& batch : order.batches)
     for (const model::NodeIndex node : batch.nodes) CHECK(nodes.insert(node.value()).second);
   CHECK(nodes.size() == cluster.topology.nodes.size());
   return order;
@@ -39,7 +39,7 @@ TEST_CASE("every node is rebooted once, in batches as large as the free room") {
   for (int room = 1; room <= 5; ++room) {
     CAPTURE(room);
     std::vector<int> sizes;
-    for (const failure::RebootBatch& batch : order_of(12 - room).batches) {
+    for (const stops::RebootBatch& batch : order_of(12 - room).batches) {
       CHECK(batch.services);
       sizes.push_back(static_cast<int>(batch.nodes.size()));
     }
@@ -51,7 +51,7 @@ TEST_CASE("every node is rebooted once, in batches as large as the free room") {
 }
 
 TEST_CASE("without free room the workers are rebooted one by one, and a service stops meanwhile") {
-  const failure::RebootOrder order = order_of(12);
+  const stops::RebootOrder order = order_of(12);
   REQUIRE(order.batches.size() == 15);
   for (std::size_t i = 0; i < order.batches.size(); ++i) CHECK(order.batches[i].services == (i < 3));
 }

@@ -1,13 +1,15 @@
-#include "planner/operations/ordering/swarm_between.hpp"
+#include "planner/analysis/stops/swarm_copy.hpp"
 
 #include <map>
 #include <string>
 #include <utility>
 
+#include "planner/analysis/application/find_parts.hpp"
+#include "planner/analysis/application/member_hosts.hpp"
 #include "planner/base/model/node_labels.hpp"
 #include "planner/input/stackfile/eligible_nodes.hpp"
 
-namespace planner::migration {
+namespace planner::stops {
 namespace {
 
 using PlacesById = std::map<std::string, model::PlaceIndex>;
@@ -69,14 +71,18 @@ NodeState NodeStates::of(model::NodeIndex node) const {
 }
 
 /// Each host gets a pool of its own. No step changes a machine, so it has the hardware of the start.
-SwarmBetween::SwarmBetween(const Side& base, const Side& from, const Side& to, std::span<const Host> hosts)
-    : cluster_(base.cluster) {
-  const bool on_start = &base == &from;
+SwarmCopy::SwarmCopy(const migration::Side& base, const migration::Side& from, const migration::Side& to,
+                     std::span<const migration::Host> hosts)
+    : base_(base), from_(from), to_(to), hosts_(hosts), cluster_(base.cluster) {
+  const bool on_start = has_deployed_services();
+  const NodeStates start(from.cluster.topology);
   model::Topology& topology = cluster_.topology;
   const PlacesById places = add_places((on_start ? to : from).cluster.topology, topology);
   empty_pools_of_swarm(topology);
   topology.as_labelled = true;
-  for (const Host& host : hosts) {
+  for (const migration::Host& host : hosts) {
+    states_.push_back(host.from ? start.of(*host.from) : NodeState{});
+    if (host.down) states_.back().availability = model::Availability::drain;
     const model::Topology& own = (host.from ? from : to).cluster.topology;
     const model::Node& node = own.nodes[host.from ? *host.from : *host.to];
     const std::optional<model::NodeIndex> in_base = on_start ? host.from : host.to;
@@ -91,15 +97,60 @@ SwarmBetween::SwarmBetween(const Side& base, const Side& from, const Side& to, s
   add_autoscaled_pools(to.cluster.topology, places, topology);
 }
 
-const model::Cluster& SwarmBetween::with(std::span<const NodeState> states) {
+void SwarmCopy::copy_states() const {
   model::Topology& topology = cluster_.topology;
-  for (std::size_t host = 0; host < states.size(); ++host) {
+  for (std::size_t host = 0; host < states_.size(); ++host) {
     model::Pool& pool = topology.pools[topology.nodes[nodes_[host]].pool];
-    pool.labels = states[host].attributes.labels;
-    pool.role = role_of(states[host].attributes);
-    pool.availability = states[host].availability;
+    pool.labels = states_[host].attributes.labels;
+    pool.role = role_of(states_[host].attributes);
+    pool.availability = states_[host].availability;
   }
-  return cluster_;
 }
 
-}  // namespace planner::migration
+migration::Side SwarmCopy::start() const {
+  if (has_deployed_services()) return from_;
+  copy_states();
+  return {from_.file, cluster_, to_.stack};
+}
+
+bool SwarmCopy::was_idle(std::size_t host) const {
+  const model::Topology& start = from_.cluster.topology;
+  return hosts_[host].down ||
+         start.pools[start.nodes[hosts_[host].from.value()].pool].availability == model::Availability::drain;
+}
+
+void SwarmCopy::apply(std::size_t host, NodeState next, const std::vector<std::string>& stopped) {
+  const application::HostRuns here = runs_of(nodes_[host]);
+  for (const std::string& service : stopped) {
+    application::HostRuns& hosts = stopped_on_[service];
+    if (hosts_[host].from) hosts = application::united(hosts, here);
+  }
+  if (next.availability == model::Availability::drain && next.attributes.role == states_[host].attributes.role) {
+    drained_ = application::united(drained_, here);
+  } else {
+    application_.reset();
+    drained_.clear();
+  }
+  states_[host] = std::move(next);
+  has_changed_ = true;
+}
+
+const application::HostRuns* SwarmCopy::stopped_on(const std::string& service) const {
+  const auto found = stopped_on_.find(service);
+  return found == stopped_on_.end() ? nullptr : &found->second;
+}
+
+const std::shared_ptr<const application::Application>& SwarmCopy::application() const {
+  if (application_ != nullptr) return application_;
+  copy_states();
+  application_ = std::make_shared<const application::Application>(
+      application::find_parts(cluster_, base_.stack, application::Placed::anew));
+  return application_;
+}
+
+application::HostRuns runs_of(model::NodeIndex node) {
+  const application::HostIndex host = application::host_of(node);
+  return {{host, host + 1}};
+}
+
+}  // namespace planner::stops
