@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "planner/analysis/stops/guarded_parts.hpp"
-#include "planner/analysis/stops/outlook.hpp"
 #include "planner/analysis/stops/reserves.hpp"
 #include "planner/analysis/stops/service_tasks.hpp"
+#include "planner/analysis/stops/stop_harms.hpp"
 #include "planner/analysis/stops/swarm_copy.hpp"
 
 namespace planner::stops {

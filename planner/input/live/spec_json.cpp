@@ -16,8 +16,8 @@ constexpr std::int64_t kSecond = 1'000'000'000;
 constexpr int kDeepestAnswer = 32;
 
 const Spec& absent() {
-  static const Spec nothing;
-  return nothing;
+  static const Spec kAbsentValue;
+  return kAbsentValue;
 }
 
 void set_default(Spec& spec, const std::string& keys, Spec value) {

@@ -2,7 +2,7 @@
 // Words the harms of a stop, for the printed steps and for --apply. `nodes` names the nodes that stop.
 #include <string>
 
-#include "planner/analysis/stops/outlook.hpp"
+#include "planner/analysis/stops/stop_harms.hpp"
 
 namespace planner::changes {
 

@@ -1,4 +1,4 @@
-#include "planner/analysis/stops/outlook.hpp"
+#include "planner/analysis/stops/stop_harms.hpp"
 
 #include <algorithm>
 #include <utility>
