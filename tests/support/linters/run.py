@@ -29,14 +29,22 @@ def language_of(path: pathlib.Path) -> str | None:
     return "python" if re.match(rb"#!.*python", first_line) else None
 
 
+def unit_of(path: str) -> str:
+    """Each unit parses the libraries' headers again, which takes most of the time, so a unit is a whole stage of the
+    planner or of the unit tests. Elsewhere it is a folder, or one file if that has its own main."""
+    if re.search(r"^int main\(|DOCTEST_CONFIG_IMPLEMENT", (TOP / path).read_text(), re.MULTILINE):
+        return path
+    stage = re.match(r"(planner|tests/unit)/\w+/", path)
+    return stage[0] if stage else os.path.dirname(path)
+
+
 def tidy_commands(paths: list[str], scratch: pathlib.Path) -> list[list[str]]:
-    """The files of a folder are read as one unit, as the build does; a program with its own main is read alone."""
+    """The largest units come first, so that no processor waits at the end."""
     units = collections.defaultdict(list)
     for path in paths:
-        alone = re.search(r"^int main\(|DOCTEST_CONFIG_IMPLEMENT", (TOP / path).read_text(), re.MULTILINE)
-        units[path if alone else os.path.dirname(path)].append(path)
+        units[unit_of(path)].append(path)
     commands = []
-    for number, members in enumerate(units.values()):
+    for number, members in enumerate(sorted(units.values(), key=len, reverse=True)):
         unit = scratch / f"{number}.cpp"
         unit.write_text("".join(f'#include "{path}"  // NOLINT(bugprone-suspicious-include)\n' for path in members))
         only_these = "|".join(f"/{path}$" for path in members)
