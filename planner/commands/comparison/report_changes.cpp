@@ -44,6 +44,33 @@ class ReportComparer {
       : before_(before), after_(after), reports_(before, after) {}
 
   std::vector<ReportChange> compare() {
+    if (before_.topics.parts)
+      compare_parts();
+    else
+      compare_verdicts();
+    compare_levels();
+    compare_managers();
+    const auto add = [&](bool has_topic, auto changes_of) {
+      if (has_topic) std::ranges::move(changes_of(reports_), std::back_inserter(changes_));
+    };
+    add(before_.topics.stored_data, node_changes);
+    add(before_.topics.stored_data, mount_changes);
+    add(before_.topics.conditions, condition_changes);
+    add(before_.topics.downtime, downtime_changes);
+    if (before_.services_unread) drop_changes_of_services();
+    std::ranges::stable_sort(changes_, {}, [](const ReportChange& change) {
+      return std::tuple(!change.worse, change.aspect != Aspect::data_left, -change.gravity, change.aspect,
+                        std::string_view(change.part));
+    });
+    return std::move(changes_);
+  }
+
+ private:
+  /// Returns a rank on the scale of State. A part that does not run at all ranks above all states.
+  static int gravity_of(State state) { return static_cast<int>(state); }
+  static int gravity_of(DataLost lost) { return gravity_of(lost == DataLost::all ? State::stops : State::unknown); }
+
+  void compare_parts() {
     std::set<const PartSummary*> continued;
     for (const PartSummary& part : after_.parts) {
       const PartSummary* earlier = reports_.earlier_part(part);
@@ -57,22 +84,17 @@ class ReportComparer {
       if (!continued.contains(&part)) add_removed_part(part);
     add_services_still_named();
     drop_those_through_the_entry();
-    compare_levels();
-    compare_managers();
-    for (const auto changes_of : {node_changes, mount_changes, condition_changes, downtime_changes})
-      std::ranges::move(changes_of(reports_), std::back_inserter(changes_));
-    if (before_.services_unread) drop_changes_of_services();
-    std::ranges::stable_sort(changes_, {}, [](const ReportChange& change) {
-      return std::tuple(!change.worse, change.aspect != Aspect::data_left, -change.gravity, change.aspect,
-                        std::string_view(change.part));
-    });
-    return std::move(changes_);
   }
 
- private:
-  /// Returns a rank on the scale of State. A part that does not run at all ranks above all states.
-  static int gravity_of(State state) { return static_cast<int>(state); }
-  static int gravity_of(DataLost lost) { return gravity_of(lost == DataLost::all ? State::stops : State::unknown); }
+  /// The verdict only sums up the parts, so it is compared where they cannot be.
+  void compare_verdicts() {
+    for (const auto& [level, state] : after_.verdict) {
+      const auto earlier = before_.verdict.find(level);
+      if (earlier == before_.verdict.end() || earlier->second == state) continue;
+      changes_.push_back({Aspect::state, "", "", level, named(earlier->second), named(state), state > earlier->second,
+                          gravity_of(state)});
+    }
+  }
 
   void add_runs(const PartSummary& part, ChangedValue before) {
     const bool stopped = !part.runs;
@@ -251,7 +273,8 @@ ReportChanges compare_reports(const ReportSummary& before, const ReportSummary& 
   // Without a spec, a report is named after its first stack.
   const bool names_one_of_many = after.stacks.size() > 1 && after.stacks.contains(after.name);
   const std::string name = names_one_of_many ? fmt::format("{} stacks", after.stacks.size()) : after.name;
-  return {name, !before.services_unread, ReportComparer(before, after).compare()};
+  return {name, !before.services_unread, before.checks_revision != after.checks_revision, before.topics,
+          ReportComparer(before, after).compare()};
 }
 
 }  // namespace planner::comparison

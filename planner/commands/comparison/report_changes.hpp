@@ -72,6 +72,10 @@ struct ReportChanges {
   std::string name;
   /// If false, the earlier report has no services, because its compose files had errors.
   bool services_compared = true;
+  /// If true, a change may come from a release with other checks, and not from the user's files.
+  bool checks_differ = false;
+  /// The earlier report has these topics, and only they were compared.
+  ReportTopics topics;
   /// The changes with `worse` come first. Within both groups, Aspect::data_left leads, followed by falling `gravity`.
   std::vector<ReportChange> changes;
 

@@ -168,15 +168,44 @@ Section section_of(std::string title, const std::vector<ReportChange>& changes, 
   return section;
 }
 
+std::vector<std::string> topics_not_compared(const ReportTopics& topics) {
+  std::vector<std::string> names;
+  if (!topics.parts) names.emplace_back("individual services");
+  if (!topics.conditions) names.emplace_back("assumptions");
+  if (!topics.downtime) names.emplace_back("downtime");
+  if (!topics.stored_data) names.emplace_back("the location of data");
+  return names;
+}
+
+/// Says what the reader must know if another release wrote the earlier report.
+Section other_release_section(const ReportChanges& found, const std::string& file) {
+  // The locations of data come from the user's files, and no check decides them.
+  const auto is_judged = [](const ReportChange& change) { return change.aspect != Aspect::data_left; };
+  Section section;
+  if (!found.topics.are_all())
+    section.blocks.emplace_back(plain(fmt::format("Not compared, because an early release of swarmplan wrote {}: {}.",
+                                                  file, text::enumerate(topics_not_compared(found.topics)))));
+  if (found.checks_differ && std::ranges::any_of(found.changes, is_judged))
+    section.blocks.emplace_back(plain(fmt::format(
+        "A release with other checks wrote {}, so a change may come from the upgrade and not from your files.", file)));
+  if (!section.blocks.empty())
+    section.blocks.emplace_back(
+        plain("To avoid that, run this release on the old files, and compare with its report."));
+  return section;
+}
+
 Story changes_story(const ReportChanges& found, const std::string& file, int columns) {
   Story story{found.name, "", file, {section_of("Worse", found.changes, true)}, columns, false};
   const int worse = static_cast<int>(story.sections.front().blocks.size());
-  const std::string_view if_none = found.services_compared ? ": nothing got worse" : ": the services were not compared";
+  const std::string_view if_none = !found.services_compared ? ": the services were not compared"
+                                   : found.topics.are_all() ? ": nothing got worse"
+                                                            : ": nothing that was compared got worse";
   story.name += worse == 0 ? std::string(if_none) : fmt::format(": {} got worse", text::counted(worse, "thing"));
   story.sections.push_back(section_of("Other changes", found.changes, false));
   if (!found.services_compared)
     story.sections.push_back(
         {"", {plain("The compose files of the earlier report had errors, so it says nothing about the services.")}});
+  story.sections.push_back(other_release_section(found, file));
   std::erase_if(story.sections, [](const Section& section) { return section.blocks.empty(); });
   return story;
 }
@@ -205,13 +234,16 @@ Json json_changes(const ReportChanges& found) {
                        {"text", change_words(change, "one " + change.loss)}});
   return {{"changes", std::move(changes)},
           {"worse", found.worse()},
-          {"complete", found.services_compared},
-          {"data_compared", found.services_compared}};
+          {"complete", found.services_compared && found.topics.are_all()},
+          {"data_compared", found.services_compared && found.topics.stored_data},
+          {"checks_differ", found.checks_differ},
+          {"not_compared", topics_not_compared(found.topics)}};
 }
 
 }  // namespace
 
 std::string part_words(const std::string& kind, const std::string& id) {
+  if (id.empty()) return "the application";
   if (kind == "swarm") return "the Swarm";
   return kind == "service" || kind == "quorum" ? id : "the " + application::common_noun(id);
 }
@@ -225,7 +257,7 @@ std::vector<std::string> change_paragraphs(const std::vector<ReportChange>& chan
 
 std::string print_changes(const ReportChanges& changes, const std::string& file, std::string_view format, int columns) {
   if (format == "json") return (json_text(json_changes(changes)) + "\n").text();
-  if (changes.changes.empty() && changes.services_compared) return "Nothing changed.\n";
+  if (changes.changes.empty() && changes.services_compared && changes.topics.are_all()) return "Nothing changed.\n";
   const Story story = changes_story(changes, file, columns);
   return format == "markdown" ? story_markdown(story).text() : terminal_lines(story_text(story)).text();
 }

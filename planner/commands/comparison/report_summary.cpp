@@ -5,7 +5,6 @@
 #include <stdexcept>
 
 #include "planner/output/languages/json_text.hpp"
-#include "planner/output/report/json/report_json.hpp"
 
 namespace planner::comparison {
 namespace {
@@ -89,17 +88,27 @@ void read_reasons(const Json& json, PartSummary& part) {
   }
 }
 
+/// A topic counts only from the release that wrote all its keys, because a missing key would be taken for a change.
+ReportTopics topics_of(const Json& application) {
+  const auto has_states = [](const Json& part) { return part.contains("states"); };
+  // The kinds of conditions, the failure rates and the restart times came with `stored_data`, in 0.6.0. That lacked the
+  // subpaths of volumes at first, and is known to be whole only in reports with a revision, from 0.9.0 on.
+  return {.parts = std::ranges::all_of(application.at("parts"), has_states),
+          .conditions = application.contains("stored_data"),
+          .downtime = application.contains("stored_data"),
+          .stored_data = application.contains("checks_revision")};
+}
+
 class SummaryReader {
  public:
   explicit SummaryReader(const Json& report) : report_(report), application_(report.at("application")) {}
 
   ReportSummary read() {
     summary_.name = report_.at("cluster").at("name").get<std::string>();
+    summary_.checks_revision = application_.value("checks_revision", 0);
+    summary_.topics = topics_of(application_);
     read_levels();
-    for (const Json& part : application_.at("parts")) add_part(part, true);
-    for (const Json& part : optional_at(application_, "not_checked")) add_part(part, false);
-    for (PartSummary& part : summary_.parts)
-      if (part.kind == "quorum" && without_volume_.contains(part.id)) part.data_place = DataPlace::task;
+    if (summary_.topics.parts) read_parts();
     if (optional_at(report_, "quorum").is_object()) summary_.managers = read_managers(report_.at("quorum"));
     if (application_.contains("availability")) summary_.downtime = read_downtime(application_.at("availability"));
     if (application_.contains("heartbeat")) summary_.heartbeat_s = application_.at("heartbeat").value("seconds", 0.0);
@@ -113,7 +122,7 @@ class SummaryReader {
       summary_.stored_data.emplace(each.at("service").get<std::string>(), read_stored_data(each));
     for (const char* key : {"jobs_without_replicas", "turned_off"})
       summary_.without_replicas.merge(application_.value(key, std::set<std::string>()));
-    read_conditions();
+    if (summary_.topics.conditions) read_conditions();
     return std::move(summary_);
   }
 
@@ -125,6 +134,13 @@ class SummaryReader {
     }
     for (const std::string level : {"group", "region", "zone", "rack"})
       if (report_.at("cluster").value(level + "s", 0) == 1) summary_.single.insert(level);
+  }
+
+  void read_parts() {
+    for (const Json& part : application_.at("parts")) add_part(part, true);
+    for (const Json& part : optional_at(application_, "not_checked")) add_part(part, false);
+    for (PartSummary& part : summary_.parts)
+      if (part.kind == "quorum" && without_volume_.contains(part.id)) part.data_place = DataPlace::task;
   }
 
   void read_conditions() {
@@ -176,9 +192,7 @@ SummaryReading read_report(std::string_view json) {
   if (report.is_discarded()) return {std::nullopt, "it is not JSON, or it is cut off"};
   if (optional_at(report, "application").contains("state")) return {std::nullopt, "it is the output of simulate"};
   if (!optional_at(report, "application").contains("verdict"))
-    return {std::nullopt, "it has no verdict on the application"};
-  if (optional_at(report.at("application"), "checks_revision") != planner::report::kChecksRevision)
-    return {std::nullopt, "another release wrote it, whose checks differ. Make it again with this release"};
+    return {std::nullopt, "it has no verdict on the application, as reports have from 0.4.0 on"};
   try {
     return {SummaryReader(report).read(), ""};
   } catch (const std::exception&) {  // A key is missing, or has a value of another type.

@@ -90,7 +90,17 @@ struct ManagersSummary {
   std::map<std::string, std::vector<std::string>> fatal_losses;
 };
 
+/// Says which topics a report has. Each has the verdict and the managers, but early releases wrote no more.
+struct ReportTopics {
+  bool parts = true, conditions = true, downtime = true, stored_data = true;
+
+  bool are_all() const { return parts && conditions && downtime && stored_data; }
+};
+
 struct ReportSummary {
+  /// Two reports with different numbers may judge the same files differently. It is 0 if the report does not say.
+  int checks_revision = 0;
+  ReportTopics topics;
   /// The report is about the cluster of this name.
   std::string name;
   /// The cluster has several domains on each of these levels, which go from small to large: "node", then "zone".

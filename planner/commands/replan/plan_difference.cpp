@@ -28,7 +28,7 @@ std::optional<std::vector<ReportChange>> changes_of_reports(const PlanFiles& bef
   if (!before.contains("report.json")) return std::nullopt;
   auto earlier = comparison::read_report(before.at("report.json")).summary;
   auto now = comparison::read_report(after.at("report.json")).summary;
-  if (!earlier || !now) return std::nullopt;
+  if (!earlier || !now || !earlier->topics.stored_data) return std::nullopt;
   earlier->names_stack = now->names_stack = true;
   // A placeholder that the user has replaced never had any data.
   for (auto& [name, data] : earlier->stored_data)

@@ -114,6 +114,34 @@ def names_in_stacks(plan):
     return names
 
 
+class Reports(unittest.TestCase):
+    NOT_COMPARED = {"63cef025": ["individual services", "assumptions", "downtime", "the location of data"],
+                    "82fd1103": ["assumptions", "downtime", "the location of data"],
+                    "e739d366": ["the location of data"], "526428cc": ["the location of data"],
+                    "14a2ae35": ["the location of data"], "9768b946": []}
+    AGAINST = ("report", "cluster.toml", "--against", "plan/report.json")
+
+    def test_unchanged_files_have_no_changes(self):
+        for release, missing in self.NOT_COMPARED.items():
+            with self.subTest(release), beside_plan(RELEASES / release / "plan.tar.gz"):
+                found = json.loads(swarmplan(*self.AGAINST, "--format", "json").stdout)
+                self.assertEqual((found["changes"], found["not_compared"]), ([], missing))
+                self.assertEqual((found["complete"], found["data_compared"]), (not missing, not missing))
+                self.assertIn("Not compared, because" if missing else "Nothing changed", said(*self.AGAINST))
+
+    def test_one_manager_in_place_of_several_is_worse(self):
+        for release, missing in self.NOT_COMPARED.items():
+            with self.subTest(release), beside_plan(RELEASES / release / "plan.tar.gz"):
+                had_several = json.loads(pathlib.Path("plan/report.json").read_text())["quorum"]["managers"] > 1
+                pathlib.Path("cluster.toml").write_text(
+                    "[fra.a]\nmanagers = 1\nworkers = 2\n[fra.b]\nworkers = 2\n"
+                    '[services.web]\nimage = "shop/web:1"\nreplicas = 4\n')
+                words = said(*self.AGAINST, code=1 if had_several else 0)
+                self.assertEqual("because there is only one manager" in words, had_several)
+                self.assertIn("may come from the upgrade", words)
+                self.assertEqual("the application now stops" in words, "individual services" in missing)
+
+
 class Layouts(unittest.TestCase):
     def test_specs(self):
         stored = {path for path in RELEASES.rglob("*.toml") if not path.is_symlink() and path.stem != "swarmplan"}

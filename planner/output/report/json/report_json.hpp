@@ -9,8 +9,8 @@
 
 namespace planner::report {
 
-/// Rises if a key that `--against` reads is added or changes its meaning. Reports with different numbers are not compared.
-inline constexpr int kChecksRevision = 1;
+/// Rises with each release that may judge the same files differently, so that `--against` can say so.
+inline constexpr int kChecksRevision = 2;
 
 JsonText emit_report_json(const Report& report);
 

@@ -176,18 +176,23 @@ TEST_CASE("fewer managers and fewer zones are worse") {
   CHECK(PullRequest::compare().code == 1);
 }
 
-TEST_CASE("a report of a release with other checks is refused") {
-  const PullRequest request(web(3), web(3));
+TEST_CASE("a change since the report of a release with other checks may come from the upgrade") {
+  constexpr const char* kDoubt = "may come from the upgrade";
+  const std::vector<std::string> command{"report", "cluster.toml", "--against", "before.json"};
+  const PullRequest request(web(3), web(1));
+  const json changes = PullRequest::changes();
+  REQUIRE(!changes.empty());
+  CHECK(!has(GivenStack::words(command), kDoubt));
   json other = json::parse(read_file("before.json"));
   json without = other;
-  other["application"]["checks_revision"] = 0;
+  other["application"]["checks_revision"] = 1;
   without["application"].erase("checks_revision");
   for (const json& report : {other, without}) {
     request.write("before.json", report.dump());
-    const Outcome refused = PullRequest::compare();
-    CHECK(refused.code == 2);
-    CHECK(refused.out.empty());
-    CHECK(has(refused.err, "Make it again with this release"));
+    CHECK(PullRequest::compare().code == 1);
+    CHECK(PullRequest::changes() == changes);
+    CHECK(has(GivenStack::words(command), kDoubt));
+    CHECK(json::parse(PullRequest::compare("json").out).at("checks_differ") == true);
   }
 }
 
