@@ -12,7 +12,7 @@ module(planner/base/model USES text yaml)
 module(planner/base/docker USES model HOT compose_keys password_names password_scanner HOTTEST template)
 module(planner/base/toml_text USES text)
 module(planner/base/catalogue USES docker)
-module(planner/base/graph USES text HOT shortest_paths)
+module(planner/base/graph USES text HOT decision_diagram minimal_sets shortest_paths)
 
 # Specs, compose files, stack files and running Swarms become a Cluster.
 module(planner/input/layout USES docker toml_text catalogue)
@@ -27,11 +27,11 @@ module(planner/input/systems USES stackfile HOTTEST nested_settings program_sett
 module(planner/input/compose USES systems)
 
 # What is true of a Cluster: the facts.
-module(planner/analysis/quorum USES model HOT counting overlap)
+module(planner/analysis/quorum USES graph model HOT counting overlap)
 module(planner/analysis/roles USES text HOT role_order)
 module(planner/analysis/left_data USES stackfile)
 module(planner/analysis/drift USES live stackfile quorum)
-module(planner/analysis/links USES docker graph quorum HOT cut_diagram cut_model cut_table frontier majority_tree partition_cuts sides single_cuts small_cuts)
+module(planner/analysis/links USES docker graph quorum HOT cut_model majority_tree partition_cuts sides single_cuts small_cuts)
 module(planner/analysis/chance USES links HOT failure_tree state_table)
 module(planner/analysis/placement USES docker HOT filters map_order state swarm_excerpt HOTTEST scheduler spread_tree)
 module(planner/analysis/capacity USES graph stackfile HOT capacity_losses)

@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "planner/analysis/quorum/counting.hpp"
-#include "planner/analysis/quorum/enumerate_cuts.hpp"
 #include "planner/analysis/quorum/levels.hpp"
 #include "planner/base/text/index.hpp"
 
@@ -24,21 +23,6 @@ double milliseconds(Work&& work) {
     if (taken.count() < best) best = taken.count();
   }
   return best;
-}
-
-void enumerate(int managers) {
-  const std::vector<int> weights(at(managers), 1);
-  std::uint64_t sum = 0;
-  std::int64_t sets = 0;
-  const double ms = milliseconds([&] {
-    sets = 0;
-    quorum::for_each_cut(weights, managers / 2 + 1, managers, INT64_MAX, [&](std::uint64_t mask) {
-      sum += mask;
-      ++sets;
-    });
-  });
-  std::printf("%d single managers: %lld minimal cut sets as bit masks   %.2f ms (%llx)\n", managers,
-              static_cast<long long>(sets), ms, static_cast<unsigned long long>(sum));
 }
 
 void count(int managers) {
@@ -71,7 +55,6 @@ void overlap(int zones, int width) {
 }  // namespace
 
 int main() {
-  enumerate(23);
   count(101);
   count(1001);
   overlap(6, 4);

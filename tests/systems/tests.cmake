@@ -3,7 +3,7 @@ function(add_debian_test name suite user job)
   add_script_test(${name} PART systems COMMAND systems/in_fresh_debian ${suite} ${user} ${job} ${SWARMPLAN} ${DOWNLOADS}/systems)
 endfunction()
 
-add_debian_test(plans_on_debian_13 trixie root plans)  # CI runs this one.
+add_debian_test(plans_on_debian_13 trixie root plans)
 add_debian_test(readme_on_debian_12 bookworm root readme)
 add_debian_test(readme_on_debian_13 trixie user readme)
 add_debian_test(readme_on_debian_testing testing root readme)

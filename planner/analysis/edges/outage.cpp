@@ -2,16 +2,9 @@
 
 #include <algorithm>
 
+#include "planner/analysis/failure/failure.hpp"
+
 namespace planner::edges {
-namespace {
-
-bool lies_inside(const model::Topology& topology, model::PlaceIndex inner, model::PlaceIndex outer) {
-  for (std::optional<model::PlaceIndex> here = inner; here; here = topology.places[*here].parent)
-    if (*here == outer) return true;
-  return false;
-}
-
-}  // namespace
 
 Outage::Outage(const Network& network, const model::Topology& topology)
     : network_(network),
@@ -59,8 +52,8 @@ bool Outage::edge_up(int region) const {
 
 bool Outage::cut_apart(model::PlaceIndex a, model::PlaceIndex b) const {
   return std::ranges::any_of(cuts_, [&](const auto& cut) {
-    return (lies_inside(topology_, a, cut.first) && lies_inside(topology_, b, cut.second)) ||
-           (lies_inside(topology_, a, cut.second) && lies_inside(topology_, b, cut.first));
+    return (failure::place_inside(topology_, a, cut.first) && failure::place_inside(topology_, b, cut.second)) ||
+           (failure::place_inside(topology_, a, cut.second) && failure::place_inside(topology_, b, cut.first));
   });
 }
 

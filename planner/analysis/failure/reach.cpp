@@ -17,11 +17,11 @@
 
 #include <algorithm>
 #include <map>
-#include <numeric>
 #include <set>
 
 #include "planner/analysis/links/sides.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
+#include "planner/base/graph/biconnected.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::failure {
@@ -162,14 +162,11 @@ Classes classify(const model::Cluster& cluster, const links::SiteMap& map, const
 
 std::vector<Side> sides_of(const Classes& reached) {
   const std::vector<Class>& classes = reached.all;
-  std::vector<int> side(classes.size());
-  std::iota(side.begin(), side.end(), 0);
-  for (std::size_t i = 0; i < classes.size(); ++i)
-    for (std::size_t j = i + 1; j < classes.size(); ++j)
-      if (side[i] != side[j] && reached.reaches(classes[i], classes[j])) {
-        const auto [kept, gone] = std::minmax({side[i], side[j]});  // copies, because replacing changes `side`
-        std::ranges::replace(side, gone, kept);
-      }
+  graph::Graph reaching{static_cast<int>(classes.size()), {}};
+  for (int a = 0; a < reaching.vertices; ++a)
+    for (int b = a + 1; b < reaching.vertices; ++b)
+      if (reached.reaches(classes[at(a)], classes[at(b)])) reaching.edges.emplace_back(a, b);
+  const std::vector<int> side = graph::components(reaching);
   std::map<int, Side> sides;
   for (std::size_t i = 0; i < classes.size(); ++i) {
     Side& own = sides[side[i]];

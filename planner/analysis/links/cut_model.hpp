@@ -48,7 +48,7 @@ CutModel cut_model(const Routing& routing, const RoutingNames& names, bool sites
 
 /// Sets as sorted element numbers, ordered by size, then by numbers; at most `listed_sets`.
 struct FoundCuts {
-  std::vector<std::uint64_t> of_size;  // number of minimal sets, by size
+  std::uint64_t count = 0;  // of the minimal sets, listed or not
   std::vector<std::vector<int>> listed;
   int sizes_done = 0;    // sizes up to this one are complete
   bool complete = true;  // all requested sizes are complete

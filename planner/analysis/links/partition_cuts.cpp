@@ -1,29 +1,28 @@
-// For few elements, uses a table of all subsets. For many, or if the table takes too long, searches small sets.
+// For few elements, a decision diagram finds the sets of every size. The diagram of hundreds of links is too large, so
+// a search finds the small sets there, and wherever else the diagram runs out of steps.
 #include "planner/analysis/links/partition_cuts.hpp"
 
 #include <algorithm>
 #include <cassert>
 #include <cstddef>
-#include <numeric>
 
+#include "planner/analysis/links/all_cuts.hpp"
 #include "planner/analysis/links/cut_model.hpp"
-#include "planner/analysis/links/cut_table.hpp"
 #include "planner/analysis/links/small_cuts.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::links {
 namespace {
 
+/// A step of the diagram uses two hash tables, so it counts as this many steps of the search.
+constexpr std::int64_t kCostOfDiagramStep = 16;
+
 FoundCuts find_cuts(const CutModel& model, std::optional<int> within, std::int64_t steps) {
   if (model.elements.empty()) return {};
   const int elements = static_cast<int>(model.elements.size());
   const int most = std::min(within.value_or(elements), elements);
-  if (elements <= kAllSizesElements) {
-    // half of the steps, so that the search has as many if the table fails
-    std::int64_t for_table = steps / 2;
-    if (auto found = cuts_by_table(model, most, for_table)) return std::move(*found);
-    steps -= steps / 2;
-  }
+  if (elements <= kAllSizesElements)
+    if (auto found = cuts_by_diagram(model, most, steps / kCostOfDiagramStep)) return std::move(*found);
   FoundCuts found = cuts_by_search(model, std::min(most, kCutSize), steps);
   found.complete = found.complete && most <= kCutSize;
   return found;
@@ -31,11 +30,9 @@ FoundCuts find_cuts(const CutModel& model, std::optional<int> within, std::int64
 
 PartitionCuts reported(const FoundCuts& found, const CutModel& model) {
   PartitionCuts cuts;
-  const auto some = std::ranges::find_if(found.of_size, [](std::uint64_t count) { return count > 0; });
-  if (some != found.of_size.end()) cuts.smallest = static_cast<int>(some - found.of_size.begin());
-  const std::uint64_t count = std::accumulate(found.of_size.begin(), found.of_size.end(), std::uint64_t{0});
-  cuts.count = {std::to_string(count), found.complete};
-  cuts.truncated = !found.complete || count > found.listed.size();
+  if (!found.listed.empty()) cuts.smallest = static_cast<int>(found.listed.front().size());
+  cuts.count = {std::to_string(found.count), found.complete};
+  cuts.truncated = !found.complete || found.count > found.listed.size();
   cuts.sizes_done = found.sizes_done;
   for (const std::vector<int>& set : found.listed) {
     cuts.sets.emplace_back();

@@ -73,7 +73,7 @@ void record(SmallCutSearch& search, int last) {
   }
   if (chosen.empty()) search.alone.push_back(last);
   if (chosen.size() == 1) search.pairs.push_back(pair_of(chosen[0], last));
-  ++search.found.of_size[chosen.size() + 1];
+  ++search.found.count;
   if (room(search) == 0) return;
   Set set{};
   std::ranges::copy(chosen, set.begin());
@@ -117,7 +117,6 @@ void finish_size(SmallCutSearch& search, int size) {
 FoundCuts cuts_by_search(const CutModel& model, int within, std::int64_t steps) {
   assert(within <= kCutSize);
   SmallCutSearch search{model, steps, Standing(model), SingleCuts(model)};
-  search.found.of_size.assign(at(within) + 1, 0);
   for (int size = 1; size <= within; ++size) {
     grow(search, size);
     finish_size(search, size);

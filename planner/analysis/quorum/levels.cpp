@@ -1,14 +1,14 @@
 // Cut sets of disjoint and nested domains are counted (counting.cpp), and only those that are shown are listed
-// (listing.cpp). For overlapping domains a search finds them (overlap.cpp).
+// (listing.cpp). For overlapping domains a search finds them (overlap.cpp). The counting cannot limit the size of the
+// sets, so a decision diagram answers for disjoint domains if there is such a limit.
 #include "planner/analysis/quorum/levels.hpp"
 
 #include <algorithm>
-#include <bit>
 #include <functional>
 #include <numeric>
 
-#include "planner/analysis/quorum/enumerate_cuts.hpp"
 #include "planner/analysis/quorum/patterns.hpp"
+#include "planner/base/graph/minimal_sets.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::quorum {
@@ -101,38 +101,44 @@ CutSets found_by_search(CutSearch search) {
           std::nullopt};
 }
 
-// With a limit on the size of sets, always searches, because the counting formulas cannot limit it.
 CutSets search_within(std::span<const Domain> domains, Voters voters, Alike alike, const Limits& limits, int within) {
   CutSets found = found_by_search(search_cuts(domains, voters.up, voters.fatal(), alike, limits.overlap, within));
   found.within = within;
   return found;
 }
 
-}  // namespace
-
-CutSets enumerate_within(const LevelDomains& level, Voters voters, const Limits& limits, int within) {
-  const std::vector<int> weights = weights_of(level.domains);
-  std::int64_t count = 0;
-  int smallest = within + 1;
-  const bool complete = for_each_cut(weights, voters.fatal(), within, limits.enumeration, [&](std::uint64_t mask) {
-    ++count;
-    smallest = std::min(smallest, std::popcount(mask));
-  });
-  Listing listing = list_cuts(side_by_side(level.domains), voters.fatal(), limits.listing, within);
-  const bool truncated = !complete || static_cast<std::int64_t>(listing.sets.size()) < count;
-  return {smallest <= within ? std::optional<int>(smallest) : std::nullopt,
-          {std::to_string(count), complete},
-          std::move(listing.sets),
-          truncated,
-          within};
+/// Returns nullopt if the domains overlap, or are too many for a diagram.
+std::optional<CutSets> cuts_of_disjoint_within(const LevelDomains& level, Voters voters, const Limits& limits,
+                                               int within) {
+  if (!level.disjoint || std::ssize(level.domains) > graph::kMostVariables) return std::nullopt;
+  const std::vector<NestedDomain> by_name = side_by_side(level.domains);
+  graph::DecisionDiagram diagram(limits.diagram);
+  std::vector<graph::WeightedFormula> managers_lost;
+  std::vector<int> ranks;
+  for (int variable = 0; const NestedDomain& domain : by_name) {
+    managers_lost.push_back({diagram.lost(variable), domain.weight});
+    ranks.push_back(variable++);
+  }
+  const graph::Formula is_cut = diagram.at_least(voters.fatal(), managers_lost);
+  const std::optional<graph::MinimalSets> found = graph::minimal_sets(diagram, is_cut, ranks, within, kListedSets);
+  if (!found) return std::nullopt;
+  CutSets cuts{std::nullopt, {std::to_string(found->count), true}, {}, found->count > found->first.size(), within};
+  for (const std::vector<int>& set : found->first) {
+    std::vector<std::string>& ids = cuts.sets.emplace_back();
+    for (const int rank : set) ids.emplace_back(by_name[at(rank)].id);
+  }
+  if (!cuts.sets.empty()) cuts.smallest = static_cast<int>(cuts.sets.front().size());
+  return cuts;
 }
+
+}  // namespace
 
 LevelQuorum judge_level(const LevelDomains& level, Voters voters, const Limits& limits, std::optional<int> within) {
   if (within) {
     LevelQuorum result = judge_level(level, voters, limits);
-    result.cut_sets = level.disjoint && level.domains.size() <= kMostEnumeratedDomains
-                          ? enumerate_within(level, voters, limits, *within)
-                          : search_within(level.domains, voters, Alike::counted_each, limits, *within);
+    std::optional<CutSets> cuts = cuts_of_disjoint_within(level, voters, limits, *within);
+    result.cut_sets =
+        cuts ? std::move(*cuts) : search_within(level.domains, voters, Alike::counted_each, limits, *within);
     return result;
   }
   LevelQuorum result;

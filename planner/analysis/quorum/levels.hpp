@@ -19,7 +19,7 @@ struct Limits {
   std::int64_t listing = kListingSteps;
   std::int64_t overlap = kOverlapSteps;
   std::int64_t loss = kLossSteps;
-  std::int64_t enumeration = 20'000'000;  // sets; about a fifth of a second
+  std::int64_t diagram = 4'000'000;  // see graph/decision_diagram.hpp
 };
 
 /// `voters`: the domains hold those that are up; at least a majority. `within` limits the size of the cut sets. The

@@ -1,8 +1,8 @@
 // Question: what are the minimal cut sets if domains with equally many managers are interchangeable?
 // Model: as in counting.cpp. A pattern is the number of lost domains of each weight. This determines whether it is a
 // minimal cut.
-// Idea: choose a number for each weight from the heaviest down, and stop as soon as T is reached, as in
-// enumerate_cuts.hpp.
+// Idea: choose a number for each weight from the heaviest down, and stop as soon as T is reached. The last domain
+// is then the lightest, and without it fewer than T are lost, so the stops are exactly the minimal cuts.
 // Example: four managers in zones a (2), b, c; T = 2: any one of a; any two of b and c.
 // Cost: patterns times weights. Stops if there are too many patterns to read.
 // Source: own.

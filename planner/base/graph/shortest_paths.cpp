@@ -1,17 +1,12 @@
-// Question: how far is every vertex from one of them?
-// Idea: Dijkstra's search. The edges of each vertex are neighbours in one array, because callers search the same large
-// graph from many vertices, and building a list for each vertex took longer than the search.
-//
-// Example: a–b 9, a–b 2, b–c 1: from a it is 2 to b and 3 to c.
-//
-// Cost: edges · log vertices. Source: Dijkstra, A note on two problems in connexion with graphs, 1959.
+// Runs Dijkstra's search of Boost.Graph. Callers search one large graph from many vertices, so it is stored once, in
+// the compact form that needs no list for each vertex.
 #include "planner/base/graph/shortest_paths.hpp"
 
+#include <boost/graph/compressed_sparse_row_graph.hpp>
+#include <boost/graph/dijkstra_shortest_paths_no_color_map.hpp>
 #include <cassert>
 #include <cstddef>
-#include <functional>
 #include <limits>
-#include <queue>
 #include <utility>
 
 #include "planner/base/text/index.hpp"
@@ -21,54 +16,19 @@ namespace {
 
 constexpr double kInfinity = std::numeric_limits<double>::infinity();
 
-struct Neighbour {
-  int vertex = 0;
-  double length = 0;
-};
+using WeightedArcs = boost::compressed_sparse_row_graph<boost::directedS, boost::no_property, double>;
 
-struct Neighbours {
-  std::vector<std::size_t> first;  // by vertex, and one more: where its neighbours begin
-  std::vector<Neighbour> all;
-};
-
-Neighbours neighbours_of(const Graph& graph, std::span<const double> weights) {
-  Neighbours result{std::vector<std::size_t>(at(graph.vertices) + 1, 0), std::vector<Neighbour>(2 * weights.size())};
-  for (const auto& [a, b] : graph.edges) {
-    ++result.first[at(a)];
-    ++result.first[at(b)];
+/// Returns both directions of each edge between two open vertices.
+WeightedArcs open_arcs_of(const Graph& graph, std::span<const double> weights, const std::vector<bool>& closed) {
+  std::vector<std::pair<std::size_t, std::size_t>> arcs;
+  std::vector<double> lengths;
+  for (std::size_t edge = 0; edge < weights.size(); ++edge) {
+    const std::size_t a = at(graph.edges[edge].first), b = at(graph.edges[edge].second);
+    if (!closed.empty() && (closed[a] || closed[b])) continue;
+    arcs.insert(arcs.end(), {{a, b}, {b, a}});
+    lengths.insert(lengths.end(), 2, weights[edge]);
   }
-  for (std::size_t vertex = 1; vertex < result.first.size(); ++vertex) result.first[vertex] += result.first[vertex - 1];
-  for (std::size_t i = 0; i < weights.size();
-       ++i) {  // moves each `first` from the end of its neighbours to their start
-    const auto [a, b] = graph.edges[i];
-    assert(weights[i] >= 0);
-    result.all[--result.first[at(a)]] = {b, weights[i]};
-    result.all[--result.first[at(b)]] = {a, weights[i]};
-  }
-  return result;
-}
-
-std::vector<double> distances_from(const Neighbours& neighbours, int from, const std::vector<bool>& closed) {
-  const auto is_closed = [&](int vertex) { return !closed.empty() && closed[at(vertex)]; };
-  std::vector<double> distances(neighbours.first.size() - 1, kInfinity);
-  if (is_closed(from)) return distances;
-  using Open = std::pair<double, int>;
-  std::priority_queue<Open, std::vector<Open>, std::greater<>> open;
-  distances[at(from)] = 0;
-  open.emplace(0, from);
-  while (!open.empty()) {
-    const auto [distance, vertex] = open.top();
-    open.pop();
-    if (distance > distances[at(vertex)]) continue;
-    const std::size_t first = neighbours.first[at(vertex)], end = neighbours.first[at(vertex) + 1];
-    const double* const known = distances.data();
-    for (const auto [next, length] : std::span(neighbours.all).subspan(first, end - first)) {
-      if (distance + length >= known[next] || is_closed(next)) continue;
-      distances[at(next)] = distance + length;
-      open.emplace(distances[at(next)], next);
-    }
-  }
-  return distances;
+  return {boost::edges_are_unsorted_multi_pass, arcs.begin(), arcs.end(), lengths.begin(), at(graph.vertices)};
 }
 
 }  // namespace
@@ -81,11 +41,15 @@ std::vector<double> shortest_paths(const Graph& graph, std::span<const double> w
 std::vector<std::vector<double>> shortest_paths_from(const Graph& graph, std::span<const double> weights,
                                                      std::span<const int> from, const std::vector<bool>& closed) {
   assert(weights.size() == graph.edges.size());
-  const Neighbours neighbours = neighbours_of(graph, weights);
+  const WeightedArcs arcs = open_arcs_of(graph, weights, closed);
   std::vector<std::vector<double>> rows;
   for (const int vertex : from) {
     assert(vertex >= 0 && vertex < graph.vertices);
-    rows.push_back(distances_from(neighbours, vertex, closed));
+    std::vector<double>& distances = rows.emplace_back(at(graph.vertices), kInfinity);
+    if (!closed.empty() && closed[at(vertex)]) continue;
+    boost::dijkstra_shortest_paths_no_color_map(
+        arcs, at(vertex),
+        boost::weight_map(boost::get(boost::edge_bundle, arcs)).distance_map(distances.data()).distance_inf(kInfinity));
   }
   return rows;
 }

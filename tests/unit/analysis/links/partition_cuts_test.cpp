@@ -5,13 +5,13 @@
 
 #include <algorithm>
 
+#include "planner/analysis/links/all_cuts.hpp"
 #include "planner/analysis/links/cut_model.hpp"
-#include "planner/analysis/links/cut_table.hpp"
 #include "planner/analysis/links/small_cuts.hpp"
 #include "planner/analysis/quorum/listing.hpp"
 #include "planner/base/text/index.hpp"
-#include "tests/unit/analysis/links/brute_routing.hpp"
 #include "tests/support/random_cases.hpp"
+#include "tests/unit/analysis/links/brute_routing.hpp"
 
 namespace planner::test::partition_cuts_test {
 namespace {
@@ -41,11 +41,9 @@ void check_search(const NamedRouting& named, bool sites_fail, int within, const 
     listed.emplace_back();
     for (const int element : set) listed.back().push_back(model.elements[at(element)]);
   }
-  for (int size = 0; size <= within; ++size) {
-    const auto of_size =
-        std::ranges::count_if(all, [&](const auto& set) { return static_cast<int>(set.size()) == size; });
-    CHECK(found.of_size[at(size)] == static_cast<std::uint64_t>(of_size));
-  }
+  const auto small =
+      std::ranges::count_if(all, [&](const auto& set) { return static_cast<int>(set.size()) <= within; });
+  CHECK(found.count == static_cast<std::uint64_t>(small));
   for (const auto& set : all)
     if (static_cast<int>(set.size()) <= within && expected.size() < quorum::kListedSets) expected.push_back(set);
   CHECK(listed == expected);
@@ -74,7 +72,7 @@ NamedRouting ring_with_chords(std::mt19937& random) {
 
 }  // namespace
 
-TEST_CASE("link cuts of random routings equal brute force, by table and by search, all sizes and limited ones") {
+TEST_CASE("link cuts of random routings equal brute force, by diagram and by search, all sizes and limited ones") {
   std::mt19937 random(1);
   std::size_t found = 0, large = 0;
   for (int round = 0; round < test::cases(600); ++round) {
@@ -93,7 +91,7 @@ TEST_CASE("link cuts of random routings equal brute force, by table and by searc
   CHECK(large > 400);
 }
 
-TEST_CASE("mixed cuts of random routings equal brute force, by table and by search, all sizes and limited ones") {
+TEST_CASE("mixed cuts of random routings equal brute force, by diagram and by search, all sizes and limited ones") {
   std::mt19937 random(2);
   std::size_t found = 0;
   for (int round = 0; round < test::cases(120); ++round) {
@@ -168,7 +166,26 @@ TEST_CASE("a star of 24 links: C(24, 13) ways to leave eleven others at the hub"
   CHECK(cuts.sets[1].back().index == 13);
 }
 
-TEST_CASE("table and search share only the model and agree on 24 links") {
+TEST_CASE("24 links between ten groups of two regions have cuts of every size within the default limit") {
+  NamedRouting named;
+  named.routing.sites = 20;
+  for (int site = 0; site < 20; ++site) {
+    named.routing.site_of_part.push_back(site);
+    named.routing.part_of_manager.push_back(site);
+    named.sites.push_back(std::to_string(100 + site));
+  }
+  for (int from = 0; from < 8; from += 2)
+    for (int to = 8; to < 20; to += 2) {
+      named.routing.links.push_back({{{from, to}, {from, to + 1}, {from + 1, to}, {from + 1, to + 1}}, 0});
+      named.links.push_back({named.sites[at(from)], named.sites[at(to)]});
+    }
+  const links::PartitionCuts cuts = links::link_cuts(named.routing, named.names());
+  CHECK(cuts.count.exact);
+  CHECK(cuts.sizes_done == 24);
+  CHECK(cuts.smallest == 12);  // two halves of 2 and 3 groups, each with 10 of 20 managers
+}
+
+TEST_CASE("diagram and search share only the model and agree on 24 links") {
   std::mt19937 random(5);
   std::size_t found = 0;
   for (int round = 0; round < test::cases(50); ++round) {
@@ -176,13 +193,14 @@ TEST_CASE("table and search share only the model and agree on 24 links") {
     const links::CutModel model = links::cut_model(named.routing, named.names(), false);
     REQUIRE(model.elements.size() <= 24);
     if (!model.held) continue;
-    std::int64_t steps = links::kPartitionSteps;
-    const auto by_table = links::cuts_by_table(model, 3, steps);
-    REQUIRE(by_table);
-    const links::FoundCuts by_search = links::cuts_by_search(model, 3, links::kPartitionSteps);
-    CHECK(by_search.of_size == by_table->of_size);
-    CHECK(by_search.listed == by_table->listed);
-    for (const std::uint64_t count : by_search.of_size) found += count;
+    for (int within = 1; within <= 3; ++within) {
+      const auto by_diagram = links::cuts_by_diagram(model, within, links::kPartitionSteps);
+      REQUIRE(by_diagram);
+      const links::FoundCuts by_search = links::cuts_by_search(model, within, links::kPartitionSteps);
+      CHECK(by_search.count == by_diagram->count);
+      CHECK(by_search.listed == by_diagram->listed);
+      if (within == 3) found += by_search.count;
+    }
   }
   CHECK(found > 100);
 }
@@ -218,13 +236,14 @@ TEST_CASE("a search that hit a limit reports only real cuts, and its completed s
     const Cuts all = brute_cuts(named, true, 16);
     const links::CutModel model = links::cut_model(named.routing, named.names(), true);
     if (!model.held) continue;
-    const links::FoundCuts full = links::cuts_by_search(model, 3, links::kPartitionSteps);
+    const auto count_within = [&](int size) {
+      return links::cuts_by_search(model, size, links::kPartitionSteps).count;
+    };
+    const std::array counts{count_within(0), count_within(1), count_within(2), count_within(3)};
     for (std::int64_t steps = 0; steps < 20'000; steps += 1 + steps / 8) {
       const links::FoundCuts found = links::cuts_by_search(model, 3, steps);
-      for (std::size_t size = 1; size <= 3; ++size) {
-        CHECK(found.of_size[size] <= full.of_size[size]);
-        if (static_cast<int>(size) <= found.sizes_done) CHECK(found.of_size[size] == full.of_size[size]);
-      }
+      CHECK(found.count >= counts.at(at(found.sizes_done)));
+      CHECK(found.count <= counts.at(at(std::min(3, found.sizes_done + 1))));
       const links::PartitionCuts cuts = links::mixed_cuts(named.routing, named.names(), {{}, steps});
       CHECK(std::stoull(cuts.count.decimal) <= all.size());
       CHECK(cuts.truncated == (!cuts.count.exact || all.size() > quorum::kListedSets));
