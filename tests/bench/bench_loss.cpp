@@ -4,7 +4,6 @@
 #include <cstdio>
 #include <string>
 
-#include "planner/analysis/chance/importance.hpp"
 #include "planner/analysis/chance/loss_probability.hpp"
 
 using namespace planner;
@@ -71,5 +70,5 @@ int main() {
   bench("1000", nested(20, 5, 10), 20);
   bench("60/20", crossed(), 3);
   const chance::LossModel large = nested(20, 5, 10);
-  std::printf("importance-1000 %.4f ms\n", best_of(5, [&] { chance::birnbaum_importance(large); }));
+  std::printf("importance-1000 %.4f ms\n", best_of(5, [&] { chance::ManagerLosses(large).importances(); }));
 }

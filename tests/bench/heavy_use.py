@@ -69,7 +69,7 @@ def has_stack_config() -> bool:
 
 
 def print_lint(binary: str, times: int) -> None:
-    stacks = (("200 services", usual_stack(200), 10), ("61 services with 8 recipes", stack_with_recipes(binary, 8), 3))
+    stacks = (("200 services", usual_stack(200), 10), ("61 services with 8 recipes", stack_with_recipes(binary, 8), 5))
     for what, stack, aim in stacks:
         files = {"stack.yml": stack}
         ours = Run([binary, "lint", "stack.yml"], files)
@@ -82,7 +82,7 @@ def print_lint(binary: str, times: int) -> None:
 
 def print_fix(binary: str, smoke: bool) -> None:
     """If the nodes have no room for some recipes, the command bisects its edits, and judges the project more often."""
-    for room, memory in (("all", "64GiB"), ("some", "16GiB")):
+    for room, memory in (("all", "64GiB"), ("some", "16GiB"), ("few", "8GiB")):
         many, few = (Run([binary, "report", "cluster.toml", "--fix"], databases_with_clients(count, False, memory))
                      for count in ((2, 1) if smoke else (40, 4)))
         print_ratio(f"report --fix, 40 / 4 PostgreSQL with four users, room for {room}", (many, few), 1 if smoke else 5,

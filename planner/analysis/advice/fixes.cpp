@@ -252,7 +252,7 @@ class FixSearch {
       const std::size_t most = most_parts_ * (strategy.one_at_a_time ? 1 : trials_);
       for (const auto& [id, known] : fixes_) {
         if (baseline().losses_of(id).empty() || (!whole && futile_.contains({&strategy, id}))) continue;
-        if (!strategy.for_idle && first_.summary().idle.contains(id)) continue;
+        if (!strategy.for_idle && !first_.summary().parts.at(id).standing.runs) continue;
         if (trials_ == 0 || batch.size() >= most || proposals_ == 0) {
           untried_.insert(id);
           continue;

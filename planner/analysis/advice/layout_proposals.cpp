@@ -7,7 +7,7 @@
 
 #include "planner/analysis/advice/proposals.hpp"
 #include "planner/analysis/application/member_hosts.hpp"
-#include "planner/analysis/links/sides.hpp"
+#include "planner/analysis/links/reach.hpp"
 #include "planner/analysis/links/site_map.hpp"
 #include "planner/base/docker/node_match.hpp"
 #include "planner/base/model/derived_cluster.hpp"
@@ -193,10 +193,9 @@ bool add_links(const ProposalContext& context, Advice& advice) {
   for (const model::DomainIndex domain : context.part.fatal.domains) {
     if (!cuts(domain)) continue;
     const links::SiteMap map = links::map_sites(linked, {});
-    links::RoutingLoss loss{std::vector<bool>(map.part_places.size(), false), {}};
-    for (const int part : links::parts_down(map, linked.topology, linked.topology.domains[domain]))
-      loss.parts[at(part)] = true;
-    const std::vector<int> sides = links::sides(map.routing, loss);
+    links::Outage loss(map);
+    loss.lose_parts(links::parts_down(map, linked.topology, linked.topology.domains[domain]));
+    const std::vector<int> sides = links::Sides(map.routing).find(loss);
     const auto first_of = [&](int side) { return map.site_places[at(std::ranges::find(sides, side) - sides.begin())]; };
     for (int side = 1; side <= std::ranges::max(sides); ++side) {
       const auto [from, to] = advice.edit.links.emplace_back(first_of(side - 1), first_of(side));

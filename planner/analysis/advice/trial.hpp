@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "planner/analysis/application/verdict.hpp"
+#include "planner/analysis/application/part_standing.hpp"
 #include "planner/input/stackfile/stack.hpp"
 
 namespace planner::advice {
@@ -54,9 +54,8 @@ struct PartVerdict {
   std::set<std::string> own;
   /// The state of the part is unknown after these losses.
   std::set<std::string> unknown;
-  int missing = 0;  // This many tasks or servers of the part are down or have no node.
-  /// The input says enough to evaluate the part.
-  bool checked = true;
+  /// Its states are those of each level, and those of the losses in the goals.
+  application::PartStanding standing;
 };
 
 struct VerdictSummary {
@@ -77,7 +76,7 @@ struct VerdictSummary {
 /// Sums up the verdict for the comparisons below. The result does not refer to `evaluated`, and may outlive it.
 VerdictSummary summary_of(const EvaluatedCluster& evaluated);
 
-/// Returns true if the change leaves this part with more missing tasks, or with a loss that it no longer survives.
+/// Returns true if application::changes_of finds this part worse.
 bool gets_worse(const PartId& id, const VerdictSummary& before, const VerdictSummary& after);
 
 /// Returns a clause for each thing that the change makes worse: "the loss of one zone can stop web".
@@ -85,6 +84,6 @@ std::vector<std::string> what_gets_worse(const VerdictSummary& before, const Ver
 
 /// Works like what_gets_worse, but ignores further losses that stop a part. A service that is pinned beside the data
 /// that it reads then stops with that node, instead of running without the data.
-std::vector<std::string> what_pins_make_worse(const VerdictSummary& before, VerdictSummary after);
+std::vector<std::string> what_pins_make_worse(const VerdictSummary& before, const VerdictSummary& after);
 
 }  // namespace planner::advice

@@ -25,21 +25,16 @@ struct Undecided {
 };
 
 struct SideSearch {
-  const Partition& partition;
+  const links::Reachability& partition;
   std::vector<int> members;  // Counts the members in each class of places.
   std::vector<Undecided> groups = {};
   int smallest = 0;
   int steps = kSideSteps;
 
-  int reached(std::size_t from, const std::vector<int>& counts) const {
-    int sum = 0;
-    for (std::size_t to = 0; to < counts.size(); ++to) sum += partition.reaches[from][to] ? counts[to] : 0;
-    return sum;
-  }
   int largest() const {
     int most = 0;
     for (std::size_t from = 0; from < members.size(); ++from)
-      if (members[from] > 0) most = std::max(most, reached(from, members));
+      if (members[from] > 0) most = std::max(most, partition.sum_reached(from, members));
     return most;
   }
   void place(std::size_t group, std::size_t from, int left);
@@ -64,7 +59,7 @@ void SideSearch::place(std::size_t group, std::size_t from, int left) {
 }  // namespace
 
 LargestSide largest_side(const Application& application, const Part& part, const HostLoss& loss) {
-  const Partition& partition = *loss.partition;
+  const links::Reachability& partition = loss.partition->reached;
   SideSearch search{partition, std::vector<int>(partition.reaches.size(), 0)};
   std::vector<int> at_best(search.members.size(), 0);  // The index is the class of the leader's place.
   for (const Group& group : part.members.groups) {
@@ -83,7 +78,7 @@ LargestSide largest_side(const Application& application, const Part& part, const
         if (own >= 0) open.slots[at(own)] = std::min(group.count, open.slots[at(own)] + branch.per_host);
       }
     for (std::size_t from = 0; from < at_best.size(); ++from)
-      at_best[from] += std::min(group.count, search.reached(from, open.slots));
+      at_best[from] += std::min(group.count, partition.sum_reached(from, open.slots));
     search.groups.push_back(std::move(open));
   }
   const int fixed = search.largest();
@@ -95,7 +90,7 @@ LargestSide largest_side(const Application& application, const Part& part, const
   for (std::size_t from = 0; from < at_best.size(); ++from) {
     const auto has_slots = [&](const Undecided& group) { return group.slots[from] > 0; };
     if (search.members[from] > 0 || std::ranges::any_of(search.groups, has_slots))
-      best = std::max(best, at_best[from] + search.reached(from, search.members));
+      best = std::max(best, at_best[from] + partition.sum_reached(from, search.members));
   }
   return {worst, best};
 }

@@ -12,30 +12,24 @@ namespace planner::application {
 std::shared_ptr<const Partition> seen_by_leaders(const Application& application, const HostLoss& loss,
                                                  Partition partition, bool cut) {
   const Part* swarm = find_part(application, PartKind::swarm);
-  const auto class_of = [&](HostIndex host) { return partition.class_of_place[application.hosts[host].place]; };
-  std::map<int, int> managers;  // Counts the managers in each class.
-  if (swarm != nullptr && swarm->members.up > 0)
-    for (const HostIndex host : swarm->members.groups.front().fixed)
-      if (!contains(loss.down, host) && class_of(host) >= 0) ++managers[class_of(host)];
-  std::set<std::vector<bool>> views;
-  for (const auto& [from, own] : managers) {
-    int votes = 0;
-    for (const auto& [to, count] : managers) votes += partition.reaches[at(from)][at(to)] ? count : 0;
-    if (votes >= swarm->members.needs) views.insert(partition.reaches[at(from)]);
-  }
-  for (const std::vector<bool>& reached : views) {
-    HostRuns& unreached = partition.unreached.emplace_back();
+  const links::Reachability& reached = partition.reached;
+  const auto class_of = [&](HostIndex host) { return reached.class_of_place[application.hosts[host].place]; };
+  const auto hosts_outside = [&](const std::vector<bool>& classes) {
+    HostRuns outside;
     for (const HostIndex host : application.hosts.indices())
-      if (class_of(host) < 0 || !reached[at(class_of(host))]) append(unreached, host);
+      if (class_of(host) < 0 || !classes[at(class_of(host))]) append(outside, host);
+    return outside;
+  };
+  std::vector<int> managers(reached.reaches.size(), 0), leaders;
+  if (swarm != nullptr && swarm->members.up > 0) {
+    for (const HostIndex host : swarm->members.groups.front().fixed)
+      if (!contains(loss.down, host) && class_of(host) >= 0) ++managers[at(class_of(host))];
+    leaders = reached.leading_classes(managers, swarm->members.needs);
   }
-  if (cut) partition.apart.emplace();
-  for (const HostIndex host : application.hosts.indices()) {
-    const auto serves = [&](const auto& manager) {
-      return partition.reaches[at(manager.first)][at(class_of(host))] &&
-             std::ranges::any_of(views, [&](const std::vector<bool>& view) { return view[at(manager.first)]; });
-    };
-    if (cut && (class_of(host) < 0 || std::ranges::none_of(managers, serves))) append(*partition.apart, host);
-  }
+  std::set<std::vector<bool>> views;
+  for (const int leader : leaders) views.insert(reached.reaches[at(leader)]);
+  for (const std::vector<bool>& view : views) partition.unreached.push_back(hosts_outside(view));
+  if (cut) partition.apart = hosts_outside(reached.heard_through_managers(leaders, managers));
   return std::make_shared<const Partition>(std::move(partition));
 }
 

@@ -12,14 +12,13 @@
 #include <vector>
 
 #include "planner/analysis/application/application.hpp"
+#include "planner/analysis/links/reachability.hpp"
 
 namespace planner::application {
 
-/// A partition groups the places into numbered classes with the same connectivity. For example, if the only link
-/// between two regions fails, the zones of each region form one class.
+/// Says which places still reach each other, and what the leader makes of that.
 struct Partition {
-  IndexedVector<model::PlaceIndex, int> class_of_place;  // A place with the class -1 reaches nothing.
-  std::vector<std::vector<bool>> reaches;                // `reaches[a][b]` is true if class a reaches class b.
+  links::Reachability reached;
   /// Lists, for each manager that may become the leader, the hosts that it does not reach. Managers that reach the same
   /// classes share a list. There are no lists if the managers have no quorum. HostRuns are sorted ranges of host
   /// indices.

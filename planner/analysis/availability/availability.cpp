@@ -19,7 +19,7 @@
 #include "planner/analysis/availability/manager_failures.hpp"
 #include "planner/analysis/availability/several_failures.hpp"
 #include "planner/analysis/availability/single_failures.hpp"
-#include "planner/analysis/chance/fallible_sets.hpp"
+#include "planner/analysis/chance/loss_model.hpp"
 #include "planner/analysis/chance/quorum_loss.hpp"
 
 namespace planner::availability {

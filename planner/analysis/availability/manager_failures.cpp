@@ -9,7 +9,7 @@ namespace planner::availability {
 
 std::optional<chance::LossProbability> count_manager_failures(const application::Application& application,
                                                               const Risks& risks, const PartAtRisk& at_risk) {
-  constexpr std::int64_t kSteps = chance::kProbabilitySteps / 20;
+  constexpr chance::LossLimits kLimits{.probability = 100'000'000};
   const application::Part& part = *at_risk.part;
   if (part.kind != application::PartKind::swarm || application.links) return std::nullopt;
   const std::vector<application::HostIndex> managers = application::member_hosts(application, part);
@@ -28,7 +28,7 @@ std::optional<chance::LossProbability> count_manager_failures(const application:
       for (int manager = number_of(run.first); manager < number_of(run.end); ++manager)
         domain.managers.push_back(manager);
   }
-  const chance::LossProbability found = chance::loss_probability(model, kSteps);
+  const chance::LossProbability found = chance::loss_probability(model, kLimits);
   return found.error_bound <= kShareLeftOut * found.probability ? std::optional(found) : std::nullopt;
 }
 

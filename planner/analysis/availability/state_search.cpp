@@ -17,7 +17,7 @@
 #include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/availability/availability.hpp"
 #include "planner/analysis/availability/manager_failures.hpp"
-#include "planner/analysis/chance/fallible_sets.hpp"
+#include "planner/analysis/chance/loss_model.hpp"
 #include "planner/analysis/chance/quorum_loss.hpp"
 
 namespace planner::availability {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/analysis/chance/loss_probability.hpp"
+#include "planner/analysis/chance/loss_model.hpp"
 #include "planner/analysis/links/site_map.hpp"
 #include "planner/base/model/cluster.hpp"
 
@@ -32,8 +32,9 @@ struct QuorumLoss {
   double if_independent = 0;
   std::optional<double> with_links;  // only where the spec has links
   std::string no_links_reason;       // why `with_links` is missing although there are links
-  std::vector<Weight> importance;    // domains and nodes with managers, most important first; at most 100
-  std::optional<OneMoreZone> one_more_zone;
+  /// Has at most 100 domains and nodes with managers, the most important first. It is empty if the steps ran out.
+  std::vector<Weight> importance;
+  std::optional<OneMoreZone> one_more_zone;  // only if `total` is complete
 };
 
 /// Returns nullopt if no domain or node with a manager has an availability figure. `managers` must be the result of

@@ -1,7 +1,7 @@
 // Question: how probable is a loss, and how important is each domain, if dozens of domains cross?
 // Model: loss_model.hpp.
 //
-// Idea: conditioning doubles its work with each crossing domain, but n managers have only 2^n states, however many
+// Idea: a diagram can double with each crossing domain, but n managers have only 2^n states, however many
 // domains there are. The table has the probability of each state.
 // - A new manager doubles the table: up or down.
 // - A domain moves the share p of each state to the state in which its managers are down, too. It follows right after
@@ -20,9 +20,9 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <span>
 #include <utility>
 
-#include "planner/analysis/chance/fallible_sets.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::chance {
@@ -31,7 +31,6 @@ namespace {
 using Managers = std::uint32_t;  // a set: a bit for each
 
 constexpr std::size_t kManagersAtMost = 23;
-constexpr std::size_t kFewCrossing = 12;  // sets that conditioning decides in milliseconds
 
 Managers set_of(std::span<const int> managers) {
   Managers set = 0;
@@ -121,36 +120,17 @@ std::map<Managers, double> decisive_shares(const StateTable& table, int fatal, s
 
 }  // namespace
 
-std::optional<StateTable> tabulate_crossing(const LossModel& model) {
-  if (model.manager_p.size() > kManagersAtMost || model.domains.size() <= kFewCrossing) return std::nullopt;
+std::optional<StateTable> tabulate(const LossModel& model) {
   const bool certain = std::ranges::any_of(model.manager_p, [](double p) { return p >= 1; }) ||
                        std::ranges::any_of(model.domains, [](const FallibleDomain& domain) { return domain.p >= 1; });
-  if (certain) return std::nullopt;
-  DistinctSets distinct;
-  for (const FallibleDomain& domain : model.domains)
-    if (!domain.managers.empty()) add_set(distinct, domain.managers, domain.p);
-  const std::vector<bool> wanted(distinct.sets.size(), true);
-  const NestedSplit split = split_nested(distinct.sets, static_cast<int>(model.manager_p.size()), wanted);
-  if (split.crossing.size() <= kFewCrossing) return std::nullopt;
-  return tabulate(model);
-}
-
-StateTable tabulate(const LossModel& model) {
-  // Equal domains are joined, unless one is mostly down: 1 − p of the joined set would lose its digits.
-  DistinctSets distinct;
-  for (const FallibleDomain& domain : model.domains) {
-    if (domain.managers.empty()) continue;
-    if (domain.p > 0.5)
-      distinct.sets.push_back({domain.managers, domain.p});
-    else
-      add_set(distinct, domain.managers, domain.p);
-  }
+  if (certain || model.manager_p.size() > kManagersAtMost) return std::nullopt;
   StateTable table{static_cast<int>(model.manager_p.size()), {1}, sizes_of(static_cast<int>(model.manager_p.size()))};
   table.p.reserve(table.size.size());
   for (int manager = 0; manager < table.managers; ++manager) {
     add_manager(table.p, model.manager_p[at(manager)]);
-    for (const FallibleSet& set : distinct.sets)
-      if (set.elements.back() == manager) add_domain(table.p, set_of(set.elements), set.p);
+    for (const FallibleDomain& domain : model.domains)
+      if (domain.p > 0 && !domain.managers.empty() && domain.managers.back() == manager)
+        add_domain(table.p, set_of(domain.managers), domain.p);
   }
   return table;
 }
@@ -174,7 +154,7 @@ double loss_in(const StateTable& table, int fatal, int moved, double new_p) {
   return loss;
 }
 
-Importances importance_in(const StateTable& table, const LossModel& model, std::span<const std::vector<int>> sets) {
+Importances importance_in(const StateTable& table, const LossModel& model) {
   std::vector<Managers> asked;
   std::vector<double> up;  // how often each is up itself
   for (const FallibleDomain& domain : model.domains) {
@@ -185,15 +165,11 @@ Importances importance_in(const StateTable& table, const LossModel& model, std::
     asked.push_back(Managers{1} << manager);
     up.push_back(1 - model.manager_p[manager]);
   }
-  for (const std::vector<int>& set : sets) {
-    asked.push_back(set_of(set));
-    up.push_back(1);
-  }
   const std::map<Managers, double> shares = decisive_shares(table, model.fatal, asked);
-  std::vector<Importance> found;
-  for (std::size_t i = 0; i < asked.size(); ++i) found.push_back({shares.at(asked[i]) / up[i], 0, true});
-  const auto managers = found.begin() + std::ssize(model.domains), others = managers + std::ssize(model.manager_p);
-  return {{found.begin(), managers}, {managers, others}, {others, found.end()}};
+  std::vector<double> found;
+  for (std::size_t i = 0; i < asked.size(); ++i) found.push_back(shares.at(asked[i]) / up[i]);
+  const auto managers = found.begin() + std::ssize(model.domains);
+  return {{found.begin(), managers}, {managers, found.end()}};
 }
 
 }  // namespace planner::chance

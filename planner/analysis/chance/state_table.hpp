@@ -2,10 +2,8 @@
 // The probability of every set of managers that can be down, for layouts in which many domains cross.
 #include <cstdint>
 #include <optional>
-#include <span>
 #include <vector>
 
-#include "planner/analysis/chance/importance.hpp"
 #include "planner/analysis/chance/loss_model.hpp"
 
 namespace planner::chance {
@@ -16,19 +14,15 @@ struct StateTable {
   std::vector<std::uint8_t> size{};  // by the same sets: how many are down
 };
 
-/// Returns nullopt if the sums of loss_probability.hpp are faster, if there are over 23 managers, or if something is
-/// always down.
-std::optional<StateTable> tabulate_crossing(const LossModel& model);
-
-/// Requires at most 23 managers.
-StateTable tabulate(const LossModel& model);
+/// Returns nullopt if there are over 23 managers, or if something is always down.
+std::optional<StateTable> tabulate(const LossModel& model);
 
 /// The probability that `fatal` or more managers are down. `moved`: a manager that does not count, and in its place one
 /// that is down with probability `new_p`, whatever else happens; −1: the new one is in addition.
 double loss_in(const StateTable& table, int fatal);
 double loss_in(const StateTable& table, int fatal, int moved, double new_p);
 
-/// As birnbaum_importance. The table must be of this model, in which nothing is always down.
-Importances importance_in(const StateTable& table, const LossModel& model, std::span<const std::vector<int>> sets);
+/// The table must be of this model.
+Importances importance_in(const StateTable& table, const LossModel& model);
 
 }  // namespace planner::chance

@@ -6,7 +6,7 @@
 #include <tuple>
 
 #include "planner/analysis/failure/promise.hpp"
-#include "planner/analysis/links/sides.hpp"
+#include "planner/analysis/links/reach.hpp"
 #include "planner/analysis/links/site_map.hpp"
 #include "planner/base/text/index.hpp"
 
@@ -94,12 +94,14 @@ class PartitionFinder {
 
   /// Adds the partition that the loss causes, if any. `second` may be -1.
   void add(int first, int second, std::vector<Partition>& partitions) {
-    links::RoutingLoss loss{std::vector<bool>(map_.part_places.size(), false), {}};
+    std::vector<int> parts;
     for (const int domain : {first, second})
       if (domain >= 0)
-        for (const int part : links::parts_down(map_, topology_, topology_.domains[model::DomainIndex(domain)]))
-          loss.parts[at(part)] = true;
-    if (std::ranges::count(loss.parts, true) == 0) return;
+        std::ranges::copy(links::parts_down(map_, topology_, topology_.domains[model::DomainIndex(domain)]),
+                          std::back_inserter(parts));
+    if (parts.empty()) return;
+    links::Outage loss(map_);
+    loss.lose_parts(parts);
     const std::vector<int>& side_of_site = sides_.find(loss);
     Partition partition{first, *std::ranges::max_element(side_of_site) + 1, {}, second};
     if (partition.sides < 2) return;

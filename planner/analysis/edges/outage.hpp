@@ -1,9 +1,9 @@
 #pragma once
-// What is down in the network, as several losses together.
-#include <utility>
+// Adds the load balancers and the relays of tunnels to what links::Outage knows about the network.
 #include <vector>
 
 #include "planner/analysis/edges/network.hpp"
+#include "planner/analysis/links/reach.hpp"
 
 namespace planner::edges {
 
@@ -17,9 +17,9 @@ class Outage {
   void lose(const Loss& loss) { count(loss, 1); }
   void restore(const Loss& loss) { count(loss, -1); }
   /// Stops all traffic between two places, on every route.
-  void cut(model::PlaceIndex from, model::PlaceIndex to) { cuts_.emplace_back(from, to); }
+  void cut(model::PlaceIndex from, model::PlaceIndex to) { routes_.cut(topology_, from, to); }
 
-  bool region_up(int region) const { return zones_up_[at(region)] > 0; }
+  bool region_up(int region) const { return routes_.site_is_up(region); }
   /// False if the edge itself is down: all its zones, or all its load balancers.
   bool edge_up(int region) const;
   /// Returns whether a packet gets from the region to the next one: its own, or one that it passes on.
@@ -30,15 +30,13 @@ class Outage {
  private:
   void count(const Loss& loss, int by);
   bool passes_on(int region) const;
-  bool cut_apart(model::PlaceIndex a, model::PlaceIndex b) const;
 
   const Network& network_;
   const model::Topology& topology_;
-  std::vector<int> zone_losses_, entry_losses_, link_losses_;  // by zone, entry, link: how many losses hold it down
-  std::vector<int> zones_up_, entries_up_, entries_;           // by region
-  std::vector<int> relay_losses_;                              // if tunnels, by region
-  std::vector<std::vector<int>> entries_in_;                   // by region
-  std::vector<std::pair<model::PlaceIndex, model::PlaceIndex>> cuts_;
+  links::Outage routes_;
+  std::vector<int> entry_losses_;             // by entry: how many losses hold it down
+  std::vector<int> relay_losses_;             // if tunnels, by region
+  std::vector<std::vector<int>> entries_in_;  // by region
 };
 
 }  // namespace planner::edges

@@ -3,75 +3,65 @@
 // to it: links that are up, through regions of the Swarm that are up. Edges pass no traffic on. Of several ways to the
 // same home the traffic takes the one with the shortest round trip, then the one with fewest links. The tunnels of
 // wireguard.sh are an exception: they know one way to each home, and while that is closed the edge asks the next home.
-// Idea: Dijkstra's search from the edge. It ends as soon as it reaches the first home that has a load balancer up.
-// Links of unknown length are avoided where another way exists.
+// Idea: one search from the edge (graph/way_search.cpp). It ends as soon as it reaches the first home that has a load
+// balancer up. Links of unknown length are avoided where another way exists.
 //
 // Example: ams is at home in fra, then in iad; links ams - fra 7 ms, ams - iad 95, fra - iad 90. Without the link
 // ams - fra it still uses fra, at 95 + 90 = 185 ms. Without fra it uses iad, at 95 ms.
 //
-// Cost: links · log regions for one edge. Source: Dijkstra, A note on two problems in connexion with graphs, 1959.
+// Cost: links · log regions for one edge.
 #include "planner/analysis/edges/way_home.hpp"
 
 #include <algorithm>
 #include <cmath>
-#include <functional>
-#include <limits>
-#include <queue>
-#include <utility>
 
 #include "planner/base/text/index.hpp"
 
 namespace planner::edges {
+namespace {
 
-Wayfinder::Wayfinder(const Network& network)
-    : network_(network), length_(network.regions.size()), last_(network.regions.size()) {}
-
-/// Ends when it reaches `until`; −1: reaches all that it can.
-void Wayfinder::search(const Outage& outage, const Edge& edge, int until) {
-  const int from = edge.region;
-  using Open = std::pair<Length, int>;
-  std::ranges::fill(length_, std::nullopt);
-  std::priority_queue<Open, std::vector<Open>, std::greater<>> open;
-  length_[at(from)] = Length{};
-  open.emplace(Length{}, from);
-  while (!open.empty()) {
-    const auto [length, region] = open.top();
-    open.pop();
-    if (region == until) return;
-    if (length > *length_[at(region)]) continue;
-    for (const Arc& arc : network_.arcs[at(region)]) {
-      const bool known = std::isfinite(arc.ms);
-      const Length next{length.unknown + (known ? 0 : 1), length.ms + (known ? arc.ms : 0), length.hops + 1};
-      std::optional<Length>& best = length_[at(arc.to)];
-      if ((best && *best <= next) || !may_take(network_, edge, region, arc.to) || !outage.works(region, arc)) continue;
-      best = next;
-      last_[at(arc.to)] = {region, &arc};
-      open.emplace(next, arc.to);
-    }
-  }
+std::vector<Hop> hops_of(const Network& network) {
+  std::vector<Hop> hops;
+  for (int region = 0; region < std::ssize(network.arcs); ++region)
+    for (const Arc& arc : network.arcs[at(region)]) hops.push_back({region, &arc});
+  return hops;
 }
 
-Way Wayfinder::way_to(int home) const {
-  Way way;
-  const Length& length = *length_[at(home)];
-  way.ms = length.unknown > 0 ? std::numeric_limits<double>::infinity() : length.ms;
-  int region = home;
-  for (int i = 0; i < length.hops; ++i) {
-    way.hops.push_back(last_[at(region)]);
-    way.estimated = way.estimated || last_[at(region)].arc->estimated;
-    region = last_[at(region)].from;
+graph::WaySearch search_along(const std::vector<Hop>& hops, const Network& network) {
+  graph::Graph arcs{static_cast<int>(network.regions.size()), {}};
+  std::vector<double> lengths;
+  for (const Hop& hop : hops) {
+    arcs.edges.emplace_back(hop.from, hop.arc->to);
+    lengths.push_back(hop.arc->ms);
   }
-  std::ranges::reverse(way.hops);
+  return {arcs, lengths};
+}
+
+Way way_along(const std::vector<int>& arcs, const std::vector<Hop>& hops) {
+  Way way;
+  for (const int arc : arcs) {
+    const Hop& hop = way.hops.emplace_back(hops[at(arc)]);
+    way.ms += hop.arc->ms;
+    way.estimated = way.estimated || hop.arc->estimated;
+  }
   return way;
 }
+
+}  // namespace
+
+Wayfinder::Wayfinder(const Network& network)
+    : network_(network), hops_(hops_of(network)), search_(search_along(hops_, network)) {}
 
 std::optional<Way> Wayfinder::to_serving_home(const Outage& outage, const Edge& edge) {
   const auto serves = [&](int home) { return outage.serves(home, edge.region); };
   const auto first = std::ranges::find_if(edge.homes, serves);
   if (first == edge.homes.end() || !outage.edge_up(edge.region)) return std::nullopt;
-  search(outage, edge, *first);
+  search_.run(edge.region, *first, [&](int arc) {
+    const Hop& hop = hops_[at(arc)];
+    return outage.works(hop.from, *hop.arc) && may_take(network_, edge, hop.from, hop.arc->to);
+  });
   for (auto home = first; home != edge.homes.end(); ++home)
-    if (length_[at(*home)] && serves(*home)) return way_to(*home);
+    if (const auto arcs = search_.way_to(*home); arcs && serves(*home)) return way_along(*arcs, hops_);
   return std::nullopt;
 }
 

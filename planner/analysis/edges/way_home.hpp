@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "planner/analysis/edges/outage.hpp"
+#include "planner/base/graph/way_search.hpp"
 
 namespace planner::edges {
 
@@ -47,20 +48,9 @@ class Wayfinder {
   std::optional<Way> to_home(const Outage& outage, const Edge& edge, int home);
 
  private:
-  struct Length {
-    int unknown = 0;  // links without a round-trip time; the fewest first
-    double ms = 0;
-    int hops = 0;
-
-    friend auto operator<=>(const Length&, const Length&) = default;
-  };
-
-  void search(const Outage& outage, const Edge& edge, int until);
-  Way way_to(int home) const;
-
   const Network& network_;
-  std::vector<std::optional<Length>> length_;  // by region; nullopt: not reached
-  std::vector<Hop> last_;                      // by region
+  std::vector<Hop> hops_;  // by arc of the search
+  graph::WaySearch search_;
 };
 
 /// The losses that may break the way, sorted: of its links, and of anything in its regions.

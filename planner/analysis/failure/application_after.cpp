@@ -26,10 +26,10 @@ std::optional<application::Partition> partition_after(const model::Cluster& clus
   for (const application::MemberHost& host : parts.hosts)
     if (!host.down && (also.empty() || also.back() != host.place)) also.push_back(host.place);
   std::erase_if(also, [&](model::PlaceIndex place) { return is_lost(cluster.topology, failure, place); });
-  Reachability reached = reachability(cluster, map, tunnels, failure, also);
+  links::Reachability reached = reachability(cluster, map, tunnels, failure, also);
   const auto reaches_all = [](const std::vector<bool>& row) { return std::ranges::find(row, false) == row.end(); };
   if (std::ranges::all_of(reached.reaches, reaches_all)) return std::nullopt;
-  return application::Partition{std::move(reached.class_of_place), std::move(reached.reaches)};
+  return application::Partition{std::move(reached)};
 }
 
 links::SiteMap sites_of(const model::Cluster& cluster) {

@@ -129,8 +129,7 @@ Simulation simulate_failure(const model::Cluster& cluster, const FailureQuestion
   Reach reach = reach_after(cluster, map, managers, failure);
   simulation.quorum = quorum_after(managers, reach);
   if (simulation.quorum->kept && !failure.cuts.empty())
-    simulation.quorum->by_leader = down_by_leader(topology, failure, reachability(cluster, map, failure),
-                                                  reach.sides.front(), simulation.quorum->leaders);
+    simulation.quorum->by_leader = down_by_leader(topology, failure, reach, simulation.quorum->leaders);
   const GoalJudge judge{cluster, map, managers, failure, *simulation.quorum};
   simulation.goals = judge.survival();
   if (std::optional<GoalAfter> latency = judge.latency()) simulation.goals.push_back(std::move(*latency));

@@ -9,7 +9,7 @@
 #include "planner/analysis/application/verdict.hpp"
 #include "planner/analysis/application/workers.hpp"
 #include "planner/analysis/failure/failure.hpp"
-#include "planner/analysis/failure/reach.hpp"
+#include "planner/analysis/failure/swarm_sides.hpp"
 
 namespace planner::failure {
 

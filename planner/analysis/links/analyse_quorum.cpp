@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "planner/analysis/links/parting_loss.hpp"
-#include "planner/analysis/links/sides.hpp"
+#include "planner/analysis/links/reach.hpp"
 #include "planner/analysis/links/site_map.hpp"
 #include "planner/analysis/quorum/domains.hpp"
 #include "planner/base/graph/biconnected.hpp"
@@ -78,7 +78,7 @@ SidesAfter largest_sides(const model::Cluster& cluster, const SiteMap& map, std:
   const Shape shape = shape_of(routing);
   Sides sides(routing);
   SidesAfter result;
-  RoutingLoss loss{std::vector<bool>(routing.site_of_part.size(), false), {}};
+  Outage loss(routing);
   std::vector<bool> up(routing.part_of_manager.size(), true);
   for (std::size_t i = 0; i < domains.size(); ++i) {
     result.largest.push_back(managers - domains[i].weight());
@@ -87,10 +87,10 @@ SidesAfter largest_sides(const model::Cluster& cluster, const SiteMap& map, std:
     steps -= cost;
     result.complete = result.complete && steps >= 0;
     if (steps < 0) continue;
-    for (const int part : parts) loss.parts[at(part)] = true;
+    loss.lose_parts(parts);
     for (const int manager : domains[i].managers) up[at(manager)] = false;
     result.largest.back() = sides.heaviest(loss, up);
-    for (const int part : parts) loss.parts[at(part)] = false;
+    loss.lose_parts(parts, -1);
     for (const int manager : domains[i].managers) up[at(manager)] = true;
   }
   return result;

@@ -8,7 +8,6 @@
 #include <string>
 #include <utility>
 
-#include "planner/analysis/links/sides.hpp"
 #include "planner/base/graph/biconnected.hpp"
 #include "planner/base/text/index.hpp"
 
@@ -78,8 +77,7 @@ void number_elements(CutModel& model, const RoutingNames& names) {
 CutModel cut_model(const Routing& routing, const RoutingNames& names, bool sites_fail) {
   CutModel model;
   model.majority = quorum::majority_of(static_cast<int>(routing.part_of_manager.size()));
-  model.managers.assign(at(routing.sites), 0);
-  for (const int part : routing.part_of_manager) ++model.managers[at(routing.site_of_part[at(part)])];
+  model.managers = managers_by_site(routing);
   const std::vector<int> component = graph::components(graph_of(routing).graph);
   const int held = majority_component(model, component);
   model.held = held >= 0;

@@ -2,6 +2,7 @@
 // The routing as the searches for partition cuts need it: sites with managers, links between them, numbered elements.
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -53,5 +54,9 @@ struct FoundCuts {
   int sizes_done = 0;    // sizes up to this one are complete
   bool complete = true;  // all requested sizes are complete
 };
+
+/// Finds the sets of up to `within` elements. The model has at most 64 elements. Returns nullopt if the `steps` of the
+/// decision diagram run out.
+std::optional<FoundCuts> cuts_by_diagram(const CutModel& model, int within, std::int64_t steps);
 
 }  // namespace planner::links

@@ -10,7 +10,7 @@
 
 #include <algorithm>
 
-#include "planner/analysis/links/sides.hpp"
+#include "planner/analysis/links/reach.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
 #include "planner/base/text/index.hpp"
 
@@ -33,9 +33,8 @@ struct LossSearch {
   std::int64_t steps = 0;
   std::int64_t cost = 0;  // steps of one check
   std::vector<bool> up;
-  RoutingLoss loss;
-  std::vector<int> part_losses;     // by part: number of chosen domains that contain it
-  std::vector<int> manager_losses;  // by manager: the same; starts at 1 if it is down
+  Outage loss;
+  std::vector<int> manager_losses;  // by manager: number of chosen domains that contain it, and 1 if it was down
   std::vector<const Choice*> chosen;
   PartingSearch result;
 
@@ -43,11 +42,10 @@ struct LossSearch {
   void take(const Choice& choice, int by);
   int largest_after();
   void look();
-  std::vector<int> site_of_manager = {};
 };
 
 void LossSearch::take(const Choice& choice, int by) {
-  for (const int part : choice.parts) loss.parts[at(part)] = (part_losses[at(part)] += by) > 0;
+  loss.lose_parts(choice.parts, by);
   for (const int manager : choice.managers) up[at(manager)] = (manager_losses[at(manager)] += by) == 0;
   if (by > 0)
     chosen.push_back(&choice);
@@ -57,15 +55,9 @@ void LossSearch::take(const Choice& choice, int by) {
 
 /// Managers on the largest side after losing `nodes` more, in the worst case.
 int LossSearch::largest_after() {
-  const int heaviest = sides.heaviest(loss, up);
-  if (nodes == 0) return heaviest;
-  const std::vector<int>& side = sides.find(loss);
-  std::vector<int> on_side(side.size(), 0);
-  for (std::size_t manager = 0; manager < up.size(); ++manager) {
-    const int site = site_of_manager[manager];
-    if (up[manager] && side[at(site)] >= 0) ++on_side[at(side[at(site)])];
-  }
-  int level = heaviest;
+  const std::vector<int>& on_side = sides.managers(loss, up);
+  int level = std::ranges::max(on_side);
+  if (nodes == 0) return level;
   std::int64_t left = nodes;
   for (; level > 0; --level) {
     left -= std::ranges::count_if(on_side, [&](int count) { return count >= level; });
@@ -127,8 +119,8 @@ PartingSearch find_parting_loss(const model::Cluster& cluster, const SiteMap& ma
                                 std::span<const quorum::Domain> domains, const model::SurvivalGoal& goal,
                                 const StateBefore& before, std::int64_t steps) {
   const int majority = quorum::majority_of(static_cast<int>(before.up.size()));
-  LossSearch search{Sides(map.routing),      {}, {}, 0,  majority, steps, 0, before.up,
-                    {before.down_parts, {}}, {}, {}, {}, {}};
+  LossSearch search{
+      Sides(map.routing), {}, {}, 0, majority, steps, 0, before.up, Outage(map, before.down_parts), {}, {}, {}};
   for (const auto& [level, count] : goal.losses) {
     if (level == model::name_of(model::Level::node)) {
       search.nodes = count;
@@ -137,9 +129,6 @@ PartingSearch find_parting_loss(const model::Cluster& cluster, const SiteMap& ma
     search.levels.push_back(choices_of(cluster, map, domains, level));
     search.counts.push_back(std::min(count, static_cast<int>(search.levels.back().size())));
   }
-  for (const int part : map.routing.part_of_manager)
-    search.site_of_manager.push_back(map.routing.site_of_part[at(part)]);
-  for (const bool down : before.down_parts) search.part_losses.push_back(down ? 1 : 0);
   for (const bool up : before.up) search.manager_losses.push_back(up ? 0 : 1);
   search.cost = static_cast<std::int64_t>(map.part_places.size() + map.site_places.size() + before.up.size());
   for (const RoutingLink& link : map.routing.links) search.cost += static_cast<std::int64_t>(link.joins.size());

@@ -1,14 +1,16 @@
-// For few elements, a decision diagram finds the sets of every size. The diagram of hundreds of links is too large, so
-// a search finds the small sets there, and wherever else the diagram runs out of steps.
+// The cuts are the minimal sets of the formula "every side lacks a majority" (side_formulas.cpp). The diagram of
+// hundreds of links is too large, so a search finds the small sets there, and wherever else it runs out of steps.
 #include "planner/analysis/links/partition_cuts.hpp"
 
 #include <algorithm>
 #include <cassert>
 #include <cstddef>
 
-#include "planner/analysis/links/all_cuts.hpp"
 #include "planner/analysis/links/cut_model.hpp"
+#include "planner/analysis/links/side_formulas.hpp"
 #include "planner/analysis/links/small_cuts.hpp"
+#include "planner/analysis/quorum/listing.hpp"
+#include "planner/base/graph/minimal_sets.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::links {
@@ -16,6 +18,28 @@ namespace {
 
 /// A step of the diagram uses two hash tables, so it counts as this many steps of the search.
 constexpr std::int64_t kCostOfDiagramStep = 16;
+
+/// Gives each element a variable, and lists the elements by variable in `elements`.
+FallibleSites fallible_sites(const CutModel& model, graph::DecisionDiagram& diagram, std::vector<int>& elements) {
+  const auto lost = [&](int element) {
+    if (element < 0) return graph::kNever;
+    const auto variable = std::ranges::find(elements, element) - elements.begin();
+    if (variable == std::ssize(elements)) elements.push_back(element);
+    return diagram.lost(static_cast<int>(variable));
+  };
+  const std::size_t count = model.managers.size();
+  graph::Graph joined{static_cast<int>(count), {}};
+  for (const CutEdge& edge : model.edges) joined.edges.emplace_back(edge.from, edge.to);
+  FallibleSites sites(joined, model.managers);
+  std::vector<bool> is_earlier(count, false);
+  for (const int site : sites.order) {
+    sites.is_lost[at(site)] = lost(model.element_of_site[at(site)]);
+    for (const CutArc& arc : arcs_of(model, site))
+      if (is_earlier[at(arc.to)]) sites.add_hop(site, arc.to, lost(model.element_of_link[at(arc.link)]));
+    is_earlier[at(site)] = true;
+  }
+  return sites;
+}
 
 FoundCuts find_cuts(const CutModel& model, std::optional<int> within, std::int64_t steps) {
   if (model.elements.empty()) return {};
@@ -55,6 +79,17 @@ PartitionCuts cuts_of(const Routing& routing, const RoutingNames& names, const C
 }
 
 }  // namespace
+
+std::optional<FoundCuts> cuts_by_diagram(const CutModel& model, int within, std::int64_t steps) {
+  graph::DecisionDiagram diagram(steps);
+  std::vector<int> elements;
+  graph::Formula is_cut = graph::kAlways;
+  for (const SideFormulas& side : side_formulas(diagram, fallible_sites(model, diagram, elements)))
+    is_cut = diagram.both(is_cut, side.lacks_majority);
+  std::optional<graph::MinimalSets> sets = graph::minimal_sets(diagram, is_cut, elements, within, quorum::kListedSets);
+  if (!sets) return std::nullopt;
+  return FoundCuts{.count = sets->count, .listed = std::move(sets->first), .sizes_done = within};
+}
 
 PartitionCuts link_cuts(const Routing& routing, const RoutingNames& names, const CutLimits& limits) {
   return cuts_of(routing, names, limits, false);

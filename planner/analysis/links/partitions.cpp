@@ -13,9 +13,8 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <numeric>
 
-#include "planner/analysis/links/sides.hpp"
+#include "planner/analysis/links/reach.hpp"
 #include "planner/analysis/links/tunnel_ways.hpp"
 #include "planner/base/graph/biconnected.hpp"
 #include "planner/base/text/index.hpp"
@@ -25,31 +24,23 @@ namespace {
 
 // Links with several joins, at least one in the spanning forest, in ascending order.
 std::vector<int> wide_links_needed(const Routing& routing) {
-  std::vector<int> above(at(routing.sites));
-  std::iota(above.begin(), above.end(), 0);
-  const auto root_of = [&](int site) {
-    while (above[at(site)] != site) site = above[at(site)] = above[at(above[at(site)])];
-    return site;
-  };
+  graph::Components components(routing.sites);
   std::vector<int> needed;
   for (const bool wide : {false, true})
     for (int link = 0; link < static_cast<int>(routing.links.size()); ++link) {
       const std::vector<Join>& joins = routing.links[at(link)].joins;
       if ((joins.size() > 1) != wide) continue;
-      for (const Join& join : joins) {
-        const int from = root_of(join.from), to = root_of(join.to);
-        if (from == to) continue;
-        above[at(from)] = to;
-        if (wide && (needed.empty() || needed.back() != link)) needed.push_back(link);
-      }
+      for (const Join& join : joins)
+        if (components.add_edge(join.from, join.to) && wide && (needed.empty() || needed.back() != link))
+          needed.push_back(link);
     }
   return needed;
 }
 
-bool parts(const Routing& routing, Sides& sides_without, RoutingLoss& loss, int link) {
-  loss.links[at(link)] = true;
+bool parts(const Routing& routing, Sides& sides_without, Outage& loss, int link) {
+  loss.lose_link(link);
   const std::vector<int>& side = sides_without.find(loss);
-  loss.links[at(link)] = false;
+  loss.lose_link(link, -1);
   return std::ranges::any_of(routing.links[at(link)].joins,
                              [&](const Join& join) { return side[at(join.from)] != side[at(join.to)]; });
 }
@@ -64,7 +55,7 @@ SinglePartings single_partings(const Routing& routing, const RoutingNames& names
     if (routing.links[at(joined.link_of_edge[at(edge)])].joins.size() == 1)
       result.bridges.push_back(joined.link_of_edge[at(edge)]);
   Sides sides_without(routing);
-  RoutingLoss loss{{}, std::vector<bool>(routing.links.size(), false)};
+  Outage loss(routing);
   for (const int link : wide_links_needed(routing)) {
     steps -= static_cast<std::int64_t>(joined.graph.edges.size() + routing.site_of_part.size()) + routing.sites;
     result.bridges_complete = steps >= 0;

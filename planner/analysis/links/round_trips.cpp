@@ -16,7 +16,7 @@
 #include <tuple>
 
 #include "planner/analysis/links/measured_rtts.hpp"
-#include "planner/analysis/links/sides.hpp"
+#include "planner/analysis/links/reach.hpp"
 #include "planner/analysis/links/site_map.hpp"
 #include "planner/base/graph/shortest_paths.hpp"
 #include "planner/base/text/index.hpp"
@@ -67,7 +67,7 @@ struct Finder {
         map(site_map),
         measured(all),
         links(weigh(all, site_map, measured, down_parts)),
-        side(sides(site_map.routing, {down_parts, {}})),
+        side(Sides(site_map.routing).find(Outage(site_map.routing, down_parts))),
         inside{} {
     for (const model::Link& link : all.links)
       if (link.rtt_ms && map.site_of_place[link.from] == map.site_of_place[link.to])

@@ -4,6 +4,8 @@
 #include <utility>
 #include <vector>
 
+#include "planner/base/graph/graph.hpp"
+
 namespace planner::links {
 
 /// Two sites that a link connects. A link that ends at a zone needs that zone: `from_part`, `to_part`; −1: any part of
@@ -30,5 +32,15 @@ struct Routing {
   std::vector<int> part_of_manager;  // managers are numbered from 0 in node order
   std::vector<RoutingLink> links;
 };
+
+std::vector<int> managers_by_site(const Routing& routing);
+
+/// Sites as vertices and joins as edges, by link. Ignores the parts at which joins end.
+struct RoutingGraph {
+  graph::Graph graph;
+  std::vector<int> link_of_edge;
+};
+
+RoutingGraph graph_of(const Routing& routing);
 
 }  // namespace planner::links

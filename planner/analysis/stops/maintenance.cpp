@@ -7,7 +7,7 @@
 #include <map>
 
 #include "planner/analysis/failure/promise.hpp"
-#include "planner/analysis/failure/reach.hpp"
+#include "planner/analysis/failure/swarm_sides.hpp"
 #include "planner/analysis/stops/stop_search.hpp"
 #include "planner/base/text/index.hpp"
 

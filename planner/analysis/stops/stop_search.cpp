@@ -19,7 +19,7 @@
 
 #include <algorithm>
 
-#include "planner/analysis/links/sides.hpp"
+#include "planner/analysis/links/reach.hpp"
 #include "planner/analysis/quorum/worst_loss.hpp"
 #include "planner/base/text/index.hpp"
 
@@ -73,7 +73,8 @@ bool StopSearch::goal_holds(const model::SurvivalGoal& goal, const links::StateB
 
 bool StopSearch::quorum_holds(const links::StateBefore& now) const {
   if (static_cast<int>(std::ranges::count(now.up, true)) < majority()) return false;
-  return cluster.links.empty() || links::Sides(map.routing).heaviest({now.down_parts, {}}, now.up) >= majority();
+  return cluster.links.empty() ||
+         links::Sides(map.routing).heaviest(links::Outage(map, now.down_parts), now.up) >= majority();
 }
 
 bool StopSearch::holds() const {

@@ -1,8 +1,10 @@
 #pragma once
-// Formulas of "and" and "or" over things that can be lost, stored as one binary decision diagram. They have no "not",
-// so a formula that is true stays true if more is lost. minimal_sets.hpp finds the smallest losses that make one true.
+// Formulas over things that can be lost, and counts of true formulas, stored as one binary decision diagram.
+// minimal_sets.hpp finds the smallest losses that make a formula true. count_distribution.hpp gives the probabilities
+// of a count, and the importance of each variable.
 #include <cstddef>
 #include <cstdint>
+#include <limits>
 #include <span>
 #include <vector>
 
@@ -14,26 +16,32 @@ namespace planner::graph {
 using Formula = std::uint32_t;
 constexpr Formula kNever = 0, kAlways = 1;
 
-/// Variables are numbered from 0, so that a set of them fits into one word.
-constexpr int kMostVariables = 64;
+/// A node whose value is a number: the sum of the gains on the path that the variables choose. The path ends at kZero,
+/// or at kExcluded if the count has no value in that case.
+using Count = std::uint32_t;
+constexpr Count kZero = kNever, kExcluded = 2;
+
+/// The nodes above ask nothing. All others have this number or a higher one, and lead to lower numbers.
+constexpr std::uint32_t kFirstDecision = 3;
 
 /// A node asks about one variable, and leads to nodes that ask about later ones.
 struct Decision {
-  int variable = kMostVariables;  // kNever and kAlways ask nothing, and come after all variables
-  Formula if_kept = kNever;
-  Formula if_lost = kNever;
+  int variable = std::numeric_limits<int>::max();  // Nodes that ask nothing come after all variables.
+  std::uint32_t if_kept = kNever;
+  std::uint32_t if_lost = kNever;
+  int gain = 0;  // A count grows by this much if the variable is lost.
 };
 
 /// Stores each decision once.
 class Decisions {
  public:
-  Decision operator[](Formula number) const { return all_[number]; }
+  Decision operator[](std::uint32_t number) const { return all_[number]; }
   std::size_t size() const { return all_.size(); }
-  Formula number_of(const Decision& decision);
+  std::uint32_t number_of(const Decision& decision);
 
  private:
-  std::vector<Decision> all_ = std::vector<Decision>(2);
-  NumberTable numbers_;
+  std::vector<Decision> all_ = std::vector<Decision>(kFirstDecision);
+  std::vector<NumberTable> numbers_;  // by variable
 };
 
 struct WeightedFormula {
@@ -43,33 +51,52 @@ struct WeightedFormula {
 
 /// The size of a diagram depends on the order of its variables: give neighbouring numbers to things that belong
 /// together. Once the steps have run out, all results are meaningless, so ask `has_run_out` at the end.
+///
+/// A formula without `differ` is monotone: if it is true, it stays true when more is lost.
 class DecisionDiagram {
  public:
-  /// One step combines two nodes.
+  /// One step combines two nodes. At most 16 million are allowed.
   explicit DecisionDiagram(std::int64_t steps) : steps_(steps) {}
 
+  /// Variables are numbered from 0.
   Formula lost(int variable);
   Formula both(Formula a, Formula b);
   Formula either(Formula a, Formula b);
+  Formula differ(Formula a, Formula b);
   /// Is true if the weights of the true terms add up to `least` or more. It is fastest if the terms are in the order of
   /// their variables.
   Formula at_least(int least, std::span<const WeightedFormula> terms);
 
-  Decision operator[](Formula formula) const { return decisions_[formula]; }
+  /// Returns the number of true terms. Each must be monotone, and not kAlways. The same order is fastest here.
+  Count count(std::span<const Formula> terms);
+  /// Returns a count that has no value where `excluded` is true.
+  Count unless(Count count, Formula excluded);
+
+  Decision operator[](std::uint32_t number) const { return decisions_[number]; }
   std::int64_t steps_left() const { return steps_; }
   bool has_run_out() const { return steps_ < 0; }
 
  private:
-  /// "And" and "or" differ only in the constant that decides the result alone.
+  /// The operators differ only in the cases that need no decision.
   struct Operator {
-    Formula decisive;
+    Formula decisive;  // This constant is the result, whatever the other formula is.
+    Formula neutral;   // With this constant, the result is the other formula.
     NumberTable results = {};
   };
 
+  /// Has the answers of two nodes to the first variable that either asks about.
+  struct Answers {
+    Decision left, right;
+  };
+
+  Answers answers_of(std::uint32_t a, std::uint32_t b) const;
+  std::uint32_t node_of(const Decision& decision);
   Formula combine(Operator& op, Formula a, Formula b);
+  Count add(Count count, Formula term, NumberTable& sums);
 
   Decisions decisions_;
-  Operator and_{kNever}, or_{kAlways};
+  Operator and_{kNever, kAlways}, or_{kAlways, kNever}, differ_{kExcluded, kNever};
+  NumberTable restricted_;
   std::int64_t steps_;
 };
 

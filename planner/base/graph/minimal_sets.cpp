@@ -35,7 +35,7 @@ class FamilyFinder {
   Family minimal(Formula formula, int within) {
     if (formula == kNever || within < 0) return kNoSet;
     if (formula == kAlways) return kOnlyEmptySet;
-    const auto [variable, if_kept, if_lost] = diagram_[formula];
+    const auto [variable, if_kept, if_lost, no_gain] = diagram_[formula];
     within = std::min(within, variables_ - variable);  // all limits that exclude nothing share one result
     const std::uint64_t key = key_of_pair(formula, static_cast<std::uint32_t>(within));
     if (const auto known = minimal_.find(key)) return *known;
@@ -55,7 +55,7 @@ class FamilyFinder {
 
   /// Returns the sets whose loss leaves the formula false.
   Family not_enough_for(Formula formula, Family sets) {
-    const auto [variable, without, with] = families_[sets];
+    const auto [variable, without, with, no_gain] = families_[sets];
     // No set has a variable before the family's first.
     while (diagram_[formula].variable < variable) formula = diagram_[formula].if_kept;
     if (formula == kAlways || sets == kNoSet) return kNoSet;
@@ -98,8 +98,9 @@ struct FamilySummary {
 
 /// Returns a summary for each node. A node has a higher number than those that it leads to.
 std::vector<FamilySummary> summaries_of(const Decisions& families, std::span<const int> rank_of_variable) {
-  std::vector<FamilySummary> summaries{{0, 0}, {1, 0}};
-  for (Family family = kOnlyEmptySet + 1; family < families.size(); ++family) {
+  std::vector<FamilySummary> summaries(kFirstDecision);
+  summaries[kOnlyEmptySet].count = 1;
+  for (Family family = kFirstDecision; family < families.size(); ++family) {
     const Decision decision = families[family];
     const FamilySummary without = summaries[decision.if_kept], with = summaries[decision.if_lost];
     RankSet first = with.first | set_of_rank(rank_of_variable[at(decision.variable)]);
@@ -137,7 +138,7 @@ std::optional<MinimalSets> minimal_sets(const DecisionDiagram& diagram, Formula 
       sets.first.push_back(ranks_in(branch.chosen));
       continue;
     }
-    const auto [variable, without, with] = finder.families()[branch.rest];
+    const auto [variable, without, with, no_gain] = finder.families()[branch.rest];
     if (without != kNoSet) open.push({branch.chosen, without});
     open.push({branch.chosen | set_of_rank(rank_of_variable[at(variable)]), with});
   }

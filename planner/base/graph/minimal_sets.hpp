@@ -1,6 +1,6 @@
 #pragma once
-// Counts the minimal sets of a formula, and lists the first ones. A set of variables is minimal if its loss makes the
-// formula true, and no member can be left out.
+// Counts the minimal sets of a monotone formula, and lists the first ones. A set of variables is minimal if its loss
+// makes the formula true, and no member can be left out.
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -10,6 +10,9 @@
 #include "planner/base/graph/decision_diagram.hpp"
 
 namespace planner::graph {
+
+/// A set of variables is listed as one word.
+constexpr int kMostVariables = 64;
 
 struct MinimalSets {
   /// No minimal set contains another, so 64 variables have fewer than 2^61 of them.

@@ -41,7 +41,7 @@ class NumberTable {
     return position;
   }
 
-  std::vector<Slot> slots_ = std::vector<Slot>(64);  // The size is a power of two.
+  std::vector<Slot> slots_ = std::vector<Slot>(16);  // The size is a power of two.
   std::size_t entries_ = 0;
 };
 

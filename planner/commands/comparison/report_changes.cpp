@@ -14,6 +14,7 @@ namespace planner::comparison {
 namespace {
 
 using application::DataLost;
+using application::StandingChange;
 using application::State;
 
 template <class Enum>
@@ -173,43 +174,39 @@ class ReportComparer {
 
   void compare_part(const PartSummary& before, const PartSummary& after) {
     if (before.id != after.id) changes_.push_back({Aspect::name, after.id, after.kind, "", before.id, after.id});
-    if (before.runs != after.runs) return add_runs(after, named(before.runs ? State::works : State::stops));
     const bool role_is_known = before.kind != "database" && before.kind != "storage";
-    if (before.required != after.required && role_is_known) {
+    if (before.required != after.required && role_is_known && before.runs == after.runs) {
       changes_.push_back({Aspect::part, after.id, after.kind, "", role_of(before), role_of(after)});
       if (after.required && add_weak_levels(after)) return;
     }
-    for (const std::string& level : after_.levels) {
-      const auto earlier = before.states.find(level);
-      if (earlier == before.states.end()) continue;
-      const State was = earlier->second, state = after.states.at(level);
-      // The same kind of loss could stop the part before. The advised pin only makes it known which loss does.
-      const bool only_pinned = was == State::may_stop && reports_.is_better(after.id);
-      if (state != was) add_state(after, level, named(was), state > was && !only_pinned);
-      if (state > was && only_pinned) changes_.back().why = "it is now known where it runs";
-      compare_data(before, after, level);
-    }
-    compare_volumes(before, after);
+    std::vector<StandingChange> changes = changes_of(before, after, reports_.is_better(after.id));
+    std::ranges::stable_sort(changes, {},
+                             [&](const auto& change) { return std::ranges::find(after_.levels, change.loss); });
+    for (const StandingChange& change : changes) add_change(before, after, change);
   }
 
-  void compare_volumes(const PartSummary& before, const PartSummary& after) {
-    constexpr std::array<const char*, 3> kNames{"volume", "left_behind", "task"};
-    if (before.data_lost.empty() || after.data_lost.empty() || before.data_place == after.data_place) return;
-    const auto place_of = [&](const PartSummary& part) { return kNames.at(static_cast<std::size_t>(part.data_place)); };
-    changes_.push_back({Aspect::volume, after.id, after.kind, "", place_of(before), place_of(after),
-                        after.required && after.data_place > before.data_place, gravity_of(DataLost::all)});
-  }
-
-  void compare_data(const PartSummary& before, const PartSummary& after, const std::string& level) {
-    const auto lost_of = [&](const PartSummary& part) {
-      const auto found = part.data_lost.find(level);
-      return found == part.data_lost.end() ? DataLost::none : found->second;
+  void add_change(const PartSummary& before, const PartSummary& after, const StandingChange& change) {
+    constexpr std::array<const char*, 3> kPlaces{"volume", "left_behind", "task"};
+    const auto place_of = [&](const PartSummary& part) {
+      return kPlaces.at(static_cast<std::size_t>(part.data_place));
     };
-    const DataLost earlier = lost_of(before), now = lost_of(after);
-    if (earlier == now || !before.why_not.empty() || !after.why_not.empty()) return;
-    changes_.push_back({Aspect::data_lost, after.id, after.kind, level, named(earlier),
-                        after.data_lost.empty() ? ChangedValue() : named(now), now > earlier, gravity_of(now),
-                        now > earlier ? after.data_lost_because : ""});
+    const std::string& level = change.loss;
+    switch (change.field) {
+      case StandingChange::Field::runs: return add_runs(after, named(before.runs ? State::works : State::stops));
+      case StandingChange::Field::missing: return;  // The states show a part that is no longer checked as unknown.
+      case StandingChange::Field::state:
+        add_state(after, level, named(before.states.at(level)), change.worse);
+        if (!change.worse && after.states.at(level) > before.states.at(level))
+          changes_.back().why = "it is now known where it runs";
+        return;
+      case StandingChange::Field::data_lost:
+        return changes_.push_back({Aspect::data_lost, after.id, after.kind, level, named(before.lost_with(level)),
+                                   after.has_data ? named(after.lost_with(level)) : ChangedValue(), change.worse,
+                                   gravity_of(after.lost_with(level)), change.worse ? after.data_lost_because : ""});
+      case StandingChange::Field::data_place:
+        return changes_.push_back({Aspect::volume, after.id, after.kind, "", place_of(before), place_of(after),
+                                   after.required && change.worse, gravity_of(DataLost::all)});
+    }
   }
 
   /// Drops the changes of the entry that only repeat a change of its proxy, whose state it shares.

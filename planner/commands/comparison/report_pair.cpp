@@ -12,17 +12,6 @@ bool survives_each_loss(const PartSummary& part) {
   return std::ranges::all_of(part.states, [](const auto& each) { return each.second <= application::State::recovers; });
 }
 
-bool is_now_pinned(const PartSummary& before, const PartSummary& after) {
-  return before.data_place != DataPlace::volume && after.data_place == DataPlace::volume;
-}
-
-bool has_better_state(const PartSummary& before, const PartSummary& after) {
-  return std::ranges::any_of(after.states, [&](const auto& now) {
-    const auto earlier = before.states.find(now.first);
-    return earlier != before.states.end() && now.second < earlier->second;
-  });
-}
-
 /// Returns the services without data that survive each loss, and that the other report lacks.
 std::vector<const PartSummary*> plain_services_only_in(const ReportSummary& report, const ReportSummary& other) {
   std::vector<const PartSummary*> found;
@@ -155,8 +144,7 @@ void ReportPair::find_replacements() {
 void ReportPair::find_better_parts() {
   for (const PartSummary& part : after.parts) {
     const PartSummary* earlier = replaced_.contains(&part) ? replaced_by(part) : earlier_part(part);
-    if (earlier != nullptr && (has_better_state(*earlier, part) || is_now_pinned(*earlier, part)))
-      better_.insert(part.id);
+    if (earlier != nullptr && application::is_repaired(*earlier, part)) better_.insert(part.id);
   }
   for (const auto& [member, quorum] : after.services)
     if (better_.contains(quorum)) better_.insert(member);

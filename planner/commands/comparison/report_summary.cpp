@@ -123,6 +123,7 @@ class SummaryReader {
     for (const char* key : {"jobs_without_replicas", "turned_off"})
       summary_.without_replicas.merge(application_.value(key, std::set<std::string>()));
     if (summary_.topics.conditions) read_conditions();
+    for (const Json& each : optional_at(report_, "findings")) add_finding(each);
     return std::move(summary_);
   }
 
@@ -141,6 +142,15 @@ class SummaryReader {
     for (const Json& part : optional_at(application_, "not_checked")) add_part(part, false);
     for (PartSummary& part : summary_.parts)
       if (part.kind == "quorum" && without_volume_.contains(part.id)) part.data_place = DataPlace::task;
+  }
+
+  void add_finding(const Json& json) {
+    if (json.at("severity") == "info") return;
+    summary_.findings.push_back(
+        {.rule = json.at("rule").get<std::string>(),
+         .severity = json.at("severity") == "error" ? text::Severity::error : text::Severity::warning,
+         .message = json.at("message").get<std::string>(),
+         .place = json.value("place", "")});
   }
 
   void read_conditions() {
@@ -174,6 +184,8 @@ class SummaryReader {
       part.states[level] = value_named(json.at("states").at(level), State::stops);
     for (const auto& [level, lost] : optional_at(json, "data_lost").items())
       part.data_lost[level] = value_named(lost, application::DataLost::all);
+    part.checked = part.why_not.empty();
+    part.has_data = !part.data_lost.empty();
     read_reasons(json, part);
     summary_.parts.push_back(std::move(part));
   }

@@ -13,20 +13,15 @@
 #include <utility>
 #include <vector>
 
-#include "planner/analysis/application/lost_data.hpp"
+#include "planner/analysis/application/part_standing.hpp"
 #include "planner/analysis/left_data/stored_data.hpp"
+#include "planner/base/text/finding.hpp"
 
 namespace planner::comparison {
 
+using application::DataPlace;
 using left_data::StoredData;
 using left_data::StoredMount;
-
-/// Says where a part keeps its data. The values go from the safest to the least safe.
-enum class DataPlace {
-  volume,       // A new task has the data, or waits for it.
-  left_behind,  // The volume is on one node, and Swarm may start the task on another.
-  task,         // The part has no volume, so the data ends with the task.
-};
 
 struct RestartBound {
   /// The part is down for at most this long while Swarm restarts it.
@@ -35,24 +30,16 @@ struct RestartBound {
   double delay_s = 0, health_check_s = 0;
 };
 
-struct PartSummary {
+/// Adds the names and the explanations to the standing. A quorum has DataPlace::task if any of its members has.
+struct PartSummary : application::PartStanding {
   /// The id is the name of the part. The kind is, for example, "service" or "quorum".
   std::string id, kind;
   /// If true, the application cannot work without the part.
   bool required = true;
-  /// If true, the part works while nothing is lost.
-  bool runs = true;
   /// The text says why the part does not run, or why it was not checked. Otherwise it is empty.
   std::string why_not;
   /// The part depends on, or routes requests to, the parts with these ids.
   std::vector<std::string> uses;
-  /// A quorum has the value `task` if any of its members has.
-  DataPlace data_place = DataPlace::volume;
-  /// Maps each level to the state of the part after the worst loss of one domain.
-  std::map<std::string, application::State> states;
-  /// Maps each level to the data that is gone if a domain never returns: `none`, `recent` (the last writes), `unknown`
-  /// or `all`. The map is empty for a part without data.
-  std::map<std::string, application::DataLost> data_lost;
   /// Maps a level to the explanation of the state, such as "it has only one task".
   std::map<std::string, std::string> reasons;
   /// Maps a level to the restart time, if the part recovers from such a loss by a restart.
@@ -133,6 +120,8 @@ struct ReportSummary {
   std::map<std::string, std::set<std::string>> missing_hosts;
   /// The keys are the names of services.
   std::map<std::string, StoredData> stored_data;
+  /// These errors and warnings have only their rule, their place and their message.
+  std::vector<text::Finding> findings;
 };
 
 struct SummaryReading {

@@ -93,13 +93,13 @@ struct Planner {
 
 void Planner::part(Drill& drill, const failure::Failure& failure) const {
   const model::Topology& topology = cluster.topology;
-  const failure::Reachability reached = failure::reachability(cluster, map, failure);
+  const links::Reachability reached = failure::reachability(cluster, map, failure);
   for (const model::NodeIndex a : topology.nodes.indices())
     for (model::NodeIndex b = a + 1; topology.nodes.has(b); ++b) {
       if (!engine[a] || !engine[b] || failure.down[a] || failure.down[b]) continue;
       const model::PlaceIndex here = topology.pools[topology.nodes[a].pool].place,
                               there = topology.pools[topology.nodes[b].pool].place;
-      if (reached.reaches[at(reached.class_of_place[here])][at(reached.class_of_place[there])]) continue;
+      if (reached.connects(here, there)) continue;
       const bool back = drill.kind == DrillKind::one_way && leads_along(topology, failure.cuts, there, here);
       if (back) drill.parted.emplace_back(*engine[b], *engine[a]);
       if (!back || leads_along(topology, failure.cuts, here, there)) drill.parted.emplace_back(*engine[a], *engine[b]);

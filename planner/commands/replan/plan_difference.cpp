@@ -7,11 +7,11 @@
 #include <set>
 
 #include "planner/base/model/placeholder_hosts.hpp"
+#include "planner/base/text/new_findings.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/comparison/report_changes.hpp"
 #include "planner/commands/replan/changed_rows.hpp"
-#include "planner/commands/replan/new_findings.hpp"
 
 namespace planner::replan {
 namespace {
@@ -22,12 +22,15 @@ using comparison::ReportChange;
 constexpr int kLinesOfScreen = 19;  // Notes, the result and the written files follow.
 constexpr std::size_t kNamesInRow = 3, kWidestName = 28;
 
+std::optional<comparison::ReportSummary> report_of(const PlanFiles& plan) {
+  return plan.contains("report.json") ? comparison::read_report(plan.at("report.json")).summary : std::nullopt;
+}
+
 /// Returns nullopt if a report is missing or cannot be compared.
 std::optional<std::vector<ReportChange>> changes_of_reports(const PlanFiles& before, const PlanFiles& after,
+                                                            std::optional<comparison::ReportSummary>& earlier,
+                                                            std::optional<comparison::ReportSummary>& now,
                                                             const SettingsByName& machines) {
-  if (!before.contains("report.json")) return std::nullopt;
-  auto earlier = comparison::read_report(before.at("report.json")).summary;
-  auto now = comparison::read_report(after.at("report.json")).summary;
   if (!earlier || !now || !earlier->topics.stored_data) return std::nullopt;
   earlier->names_stack = now->names_stack = true;
   // A placeholder that the user has replaced never had any data.
@@ -127,7 +130,13 @@ class Screen {
     for (const ChangedRow& row : services) services_.all.push_back(row_text(row));
   }
 
-  void add_finding(const std::string& sentence) { findings_.all.push_back(wrapped(sentence)); }
+  void add_finding(const text::Finding& finding) {
+    findings_.all.push_back(
+        wrapped(fmt::format("New {} {}: {}.", name_of(finding.severity), finding.rule, finding.message)));
+  }
+
+  /// Returns true if the screen has something that the checks decide, and not the user's files alone.
+  bool has_judgements() const { return !worse_.all.empty() || !findings_.all.empty(); }
 
   void add_advice(const std::string& words) { advice_ += wrapped(words); }
 
@@ -193,7 +202,8 @@ PlanDifference plan_difference(const PlanFiles& before, const PlanFiles& after, 
   const ComparedContents contents = contents_of(before, after);
   const auto& [old_machines, old_services] = contents.before;
   const auto& [machines, services] = contents.after;
-  const std::optional<std::vector<ReportChange>> changes = changes_of_reports(before, after, machines);
+  std::optional<comparison::ReportSummary> earlier = report_of(before), now = report_of(after);
+  const std::optional<std::vector<ReportChange>> changes = changes_of_reports(before, after, earlier, now, machines);
 
   Screen screen(look);
   if (!look.chooses_roles) screen.add_advice(drain_words(old_machines, machines));
@@ -206,7 +216,13 @@ PlanDifference plan_difference(const PlanFiles& before, const PlanFiles& after, 
   };
   if (after.contains("labels.sh") && std::ranges::any_of(old_services, is_removed))
     screen.add_advice("To remove a service, run swarmplan deploy --prune. To remove a stack, run docker stack rm.");
-  for (const std::string& sentence : new_findings(before, after)) screen.add_finding(sentence);
+  if (earlier && now)
+    for (const text::Finding* finding : text::new_findings(earlier->findings, now->findings))
+      screen.add_finding(*finding);
+  if (earlier && now && earlier->checks_revision != now->checks_revision && screen.has_judgements())
+    screen.add_advice(
+        "A release with other checks wrote the last plan, so a change may come from the upgrade and not from your "
+        "files.");
   screen.add_advice(verdict_words(changes));
   PlanDifference difference = screen.finish();
   difference.not_compared = contents.not_compared;

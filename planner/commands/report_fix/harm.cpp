@@ -7,6 +7,7 @@
 #include <optional>
 #include <set>
 
+#include "planner/base/text/new_findings.hpp"
 #include "planner/base/yaml/print_yaml.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/commands/report_fix/kept.hpp"
@@ -43,21 +44,11 @@ std::string harm_to_parts(const rules::Facts& before, const rules::Facts& after,
 
 /// The parts are compared one by one, so an error that only repeats the verdict on a new part does not count.
 std::string new_error(const std::vector<text::Finding>& before, const std::vector<text::Finding>& after) {
-  const auto counts = [](const text::Finding& finding) {
-    const rules::Rule* rule = rules::find_rule(finding.rule);
-    return finding.severity == text::Severity::error && (rule == nullptr || !rule->in_story);
-  };
-  std::map<std::string_view, int> more;
-  std::set<std::string_view> known;
-  for (const text::Finding& finding : before) {
-    if (counts(finding)) --more[finding.rule];
-    known.insert(finding.message);
+  for (const text::Finding* finding : text::new_findings(before, after)) {
+    const rules::Rule* rule = rules::find_rule(finding->rule);
+    if (finding->severity == text::Severity::error && (rule == nullptr || !rule->in_story))
+      return fmt::format("lint reports the error {}: {}", finding->rule, finding->message);
   }
-  for (const text::Finding& finding : after)
-    if (counts(finding)) ++more[finding.rule];
-  for (const text::Finding& finding : after)
-    if (counts(finding) && more[finding.rule] > 0 && !known.contains(finding.message))
-      return fmt::format("lint reports the error {}: {}", finding.rule, finding.message);
   return "";
 }
 
@@ -106,7 +97,8 @@ std::string replaced_without_pin(const rules::Facts& before, const rules::Facts&
 std::string weak_new_part(const advice::VerdictSummary& was, const advice::VerdictSummary& is) {
   for (const auto& [id, part] : is.parts) {
     if (was.parts.contains(id)) continue;
-    if (part.missing > 0 || !part.checked) return fmt::format("not all tasks of {} find a node", id.second);
+    if (part.standing.missing > 0 || !part.standing.checked)
+      return fmt::format("not all tasks of {} find a node", id.second);
     if (part.own.contains("one node")) return fmt::format("the loss of one node may stop {}", id.second);
   }
   return "";

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "planner/base/text/text_lines.hpp"
 #include "planner/input/intake/line_kinds.hpp"
 #include "planner/input/live/docker_output.hpp"
 
@@ -108,7 +109,8 @@ std::optional<Content> stack_beside_table(std::string_view text) {
   std::string_view rest = text;
   for (int number = 1; !rest.empty() && (services == 0 || table == 0); ++number) {
     const std::string_view line = take_line(rest);
-    const std::size_t depth = line.find_first_not_of(" \t");
+    const std::size_t blanks = text::after_blanks(line, 0);
+    const std::size_t depth = blanks < line.size() ? blanks : std::string_view::npos;
     // A string in the stack file may contain a table.
     if (depth > indentation || trimmed(line).starts_with('#')) continue;
     if (services == 0 && trimmed(line).starts_with("services:")) {

@@ -218,10 +218,11 @@ std::optional<std::string> weakest_minio_drive(const model::Service& service, co
 /// Returns a clause for messages, or an empty string if nothing outside the input can choose another folder.
 std::string why_it_may_be_elsewhere(const model::Service& service, const std::vector<std::string>& words) {
   const auto is_settings = [](std::string_view path) {
-    return std::ranges::any_of(std::array{".cnf", ".conf", "conf.d", ".yml", ".yaml", ".xml", ".ini", ".toml",
-                                          "config.d", "local.d", ".sh"},
-                               [&](const char* end) { return path.ends_with(end); }) &&
-           path.find("initdb") == std::string_view::npos && !path.starts_with("/etc/ssl/") &&
+    static constexpr auto kEndings = std::to_array<std::string_view>(
+        {".cnf", ".conf", "conf.d", ".yml", ".yaml", ".xml", ".ini", ".toml", "config.d", "local.d", ".sh"});
+    const auto ends_path = [&](std::string_view end) { return path.ends_with(end.back()) && path.ends_with(end); };
+    return std::ranges::any_of(kEndings, ends_path) && path.find("initdb") == std::string_view::npos &&
+           !path.starts_with("/etc/ssl/") &&
            !text::is_listed(path, " /etc/resolv.conf /etc/nsswitch.conf /etc/host.conf /etc/krb5.conf /etc/gai.conf ");
   };
   const auto mounts_settings = [&](const model::Mount& mount) { return is_settings(*mount.target); };

@@ -115,8 +115,9 @@ bool is_database_without_replication(const model::Service& service) {
   const ProgramSettings& settings = settings_of(service);
   std::string all = settings.text + " " + program_name(service);
   for (const Setting& setting : settings.settings) all += " " + setting.key;
-  return !names_known_cluster(all) && !has_word(all, {"replica", "replicas", "replicate", "replication", "replicaset",
-                                                      "replset", "cluster", "ndbcluster"});
+  return !has_word(all, {"replica", "replicas", "replicate", "replication", "replicaset", "replset", "cluster",
+                         "ndbcluster"}) &&
+         !names_known_cluster(all);
 }
 
 }  // namespace planner::systems

@@ -20,6 +20,12 @@ std::string json_escape(std::string_view shown) {
 
 }  // namespace
 
+Json json_object_for(std::size_t keys) {
+  Json object = Json::object();
+  object.get_ref<Json::object_t&>().reserve(keys);
+  return object;
+}
+
 std::string JsonLanguage::quote(std::string_view text) {
   // A JSON value for each of 100,000 host names would be slow.
   const auto is_plain = [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; };

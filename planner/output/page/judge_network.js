@@ -1,5 +1,5 @@
 // Finds which regions still reach each other after a loss, which home region serves each edge, and where DNS sends the
-// users. It follows failure/reach.cpp, edges/outage.cpp, geodns/dns_in_verdict.cpp and geodns/region_load.cpp.
+// users. It follows links/reachability.cpp, edges/outage.cpp, geodns/dns_in_verdict.cpp and geodns/region_load.cpp.
 // tests/comparisons/page compares the results.
 /* exported partitionAfter, edgesAfter, clientsAfter, sharesAfter, neighbours, flood */
 "use strict";

@@ -130,7 +130,10 @@ TEST_CASE("a missed downtime goal: one more zone is proposed only where it helps
     REQUIRE(findings.size() == 1);
     return findings[0].help;
   };
-  CHECK(help("a = { managers = 2 }\nb = { managers = 2 }\nc = { managers = 1 }\n")
+  // With 1, 2, 1 and 1 managers, the probability is the same as with 2, 2 and 1, apart from rounding.
+  CHECK(help("a = { managers = 2 }\nb = { managers = 2 }\nc = { managers = 1 }\n").find("one more zone") ==
+        std::string::npos);
+  CHECK(help("a = { managers = 3 }\nb = { managers = 1 }\nc = { managers = 1 }\n")
             .find("one more zone with a manager from fra.a would make it") != std::string::npos);
   CHECK(help("a = { managers = 1 }\nb = { managers = 1 }\nc = { managers = 1 }\n").find("one more zone") ==
         std::string::npos);

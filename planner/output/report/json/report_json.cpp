@@ -126,7 +126,9 @@ Json json_finding(const text::Finding& finding) {
 
 JsonText emit_report_json(const Report& report) {
   const rules::Facts& facts = report.facts;
-  Json json = {{"cluster", json_cluster(facts.cluster)}};
+  constexpr std::size_t kMostKeys = 20;
+  Json json = json_object_for(kMostKeys);
+  json["cluster"] = json_cluster(facts.cluster);
   json["quorum"] = facts.quorum ? json_quorum(facts) : Json(nullptr);
   if (facts.cluster.live) json["live"] = json_live(facts);
   json["workers"] = json_workers(facts);

@@ -17,7 +17,8 @@ bool beyond_doubles(const std::string& decimal) {
 }
 
 Json json_cut_sets(const quorum::CutSets& cuts) {
-  Json json;
+  constexpr std::size_t kMostKeys = 6;
+  Json json = json_object_for(kMostKeys);
   json["smallest"] = cuts.smallest ? Json(*cuts.smallest) : Json(nullptr);
   if (cuts.count.exact) {
     json["count"] = json_count(cuts.count.decimal);
@@ -104,6 +105,7 @@ Json json_loss(const chance::QuorumLoss& loss) {
   if (!loss.total.complete) json["complete"] = false;
   if (loss.with_links) json["with_links"] = *loss.with_links;
   if (!loss.no_links_reason.empty()) json["with_links_absent"] = loss.no_links_reason;
+  if (loss.importance.empty()) json["importance_absent"] = "too many managers or crossing failure domains";
   json["importance"] = Json::array();
   for (const chance::Weight& weight : loss.importance)
     json["importance"].push_back({{"id", weight.id}, {"level", weight.level}, {"birnbaum", weight.birnbaum}});
@@ -215,8 +217,11 @@ Json json_count(const std::string& decimal) {
 Json json_quorum(const rules::Facts& facts) {
   const model::Cluster& cluster = facts.cluster;
   const quorum::Quorum& quorum = facts.now ? *facts.now : *facts.quorum;
-  Json json = {
-      {"managers", quorum.managers}, {"majority", quorum.majority}, {"tolerated", quorum.managers - quorum.majority}};
+  constexpr std::size_t kMostKeys = 30;
+  Json json = json_object_for(kMostKeys);
+  json["managers"] = quorum.managers;
+  json["majority"] = quorum.majority;
+  json["tolerated"] = quorum.managers - quorum.majority;
   json["survives"] = Json::object();
   for (const quorum::LevelQuorum& level : quorum.levels) json["survives"][level.level] = level.survives;
   Json unproved = Json::array();
@@ -228,7 +233,7 @@ Json json_quorum(const rules::Facts& facts) {
   for (const quorum::LevelQuorum& level : quorum.levels)
     json["spare"][level.level] = level.spare ? Json(*level.spare) : Json(nullptr);
   json["domains"] = json_domains(cluster, quorum);
-  json["cut_sets"] = Json::object();
+  json["cut_sets"] = json_object_for(quorum.levels.size());
   for (const quorum::LevelQuorum& level : quorum.levels) json["cut_sets"][level.level] = json_cut_sets(level.cut_sets);
   json["mixed"] = json_cut_sets(quorum.mixed);
   json["patterns"] = Json::object();

@@ -52,6 +52,9 @@ std::string who_is_marked_down(const model::Topology& topology, const failure::Q
 }
 
 std::string managers_left(const failure::QuorumAfter& after) {
+  if (!after.kept && after.left >= after.majority)
+    return fmt::format("{} of {} managers are up, but none of them reaches a majority of {}", after.up, after.managers,
+                       after.majority);
   if (after.left == after.up) return left_and_needed(after.left, after.managers, after.majority, "managers");
   return fmt::format("the largest side has {} of {} managers, and {} {} needed", after.left, after.managers,
                      after.majority, after.majority == 1 ? "is" : "are");

@@ -82,6 +82,14 @@ Exact exact_loss(const chance::LossModel& model) {
   });
 }
 
+chance::LossModel with_new_manager(chance::LossModel model, double p, int moved) {
+  if (moved < 0) model.manager_p.push_back(p);
+  if (moved >= 0) model.manager_p[at(moved)] = p;
+  for (chance::FallibleDomain& domain : model.domains) std::erase(domain.managers, moved);
+  model.fatal = (static_cast<int>(model.manager_p.size()) + 1) / 2;
+  return model;
+}
+
 bool is_near(double value, const Exact& exact, double share) {
   const Exact difference = abs(Exact(value) - exact);
   return difference <= Exact(share) * abs(exact);

@@ -22,6 +22,9 @@ std::vector<bool> lost_managers(const chance::LossModel& model, const std::vecto
 
 Exact exact_loss(const chance::LossModel& model);
 
+/// Adds a manager outside all domains, in place of `moved` unless that is −1.
+chance::LossModel with_new_manager(chance::LossModel model, double p, int moved);
+
 /// |value − exact| ≤ share · exact.
 bool is_near(double value, const Exact& exact, double share = 1e-12);
 

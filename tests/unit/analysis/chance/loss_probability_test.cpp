@@ -14,6 +14,9 @@
 namespace planner::test::loss_probability_test {
 namespace {
 
+/// Leaves the crossing domains out of the diagram, however few they are.
+constexpr chance::LossLimits kWithoutCrossing{.diagram = 0};
+
 // Regions, zones in each, managers in each; p of regions, zones, managers.
 chance::LossModel nested(int regions, int zones, int managers, double region_p, double zone_p, double manager_p) {
   chance::LossModel model;
@@ -60,12 +63,14 @@ TEST_CASE("the probability of loss equals the sum over all states, to twelve dig
     chance::LossModel model = random_loss_model(random);
     for (std::size_t d = 0; d < model.domains.size() && round % 3 == 0; d += 2) model.domains[d].p *= 1e-20;
     const Exact exact = exact_loss(model);
-    const chance::LossProbability loss = chance::loss_probability(model);
     CAPTURE(round);
-    CHECK(loss.complete);
-    CHECK(is_near(loss.probability, exact));
+    for (const chance::LossLimits& limits : {chance::LossLimits(), kWithoutCrossing}) {
+      const chance::LossProbability loss = chance::loss_probability(model, limits);
+      CHECK(loss.complete);
+      CHECK(is_near(loss.probability, exact));
+      if (loss.error_bound > 0) ++crossing;
+    }
     if (exact > 0 && exact < Exact(1e-20)) ++small;
-    if (loss.error_bound > 0) ++crossing;
   }
   CHECK(small > 10);
   CHECK(crossing > 5);
@@ -146,6 +151,23 @@ TEST_CASE("a thousand managers with domains across them give the exact result") 
         doctest::Approx(chance::loss_probability(lost).probability).epsilon(1e-12));
 }
 
+TEST_CASE("dozens of disjoint domains are nested, and not the few zones that they cross") {
+  constexpr int kFeeds = 31;
+  for (const double zone_p : {0.0, 0.001}) {
+    chance::LossModel across = nested(3, 1, kFeeds, 0, zone_p, 0.01), by_feed = across;
+    for (chance::FallibleDomain& zone : by_feed.domains)
+      for (int& manager : zone.managers) manager = manager % kFeeds * 3 + manager / kFeeds;
+    for (int feed = 0; feed < kFeeds; ++feed) {
+      across.domains.push_back({{feed, kFeeds + feed, 2 * kFeeds + feed}, 0.01, {}});
+      by_feed.domains.push_back({{3 * feed, 3 * feed + 1, 3 * feed + 2}, 0.01, {}});
+    }
+    const chance::LossProbability loss = chance::loss_probability(across, {.probability = 1'000'000});
+    CHECK(loss.probability > 0);
+    CHECK(loss.error_bound == 0);
+    CHECK(is_near(loss.probability, Exact(chance::loss_probability(by_feed).probability)));
+  }
+}
+
 TEST_CASE("a sum that hits a limit reports it, and its bound is correct") {
   const chance::LossModel model = crossed();
   const chance::LossProbability full = chance::loss_probability(model);
@@ -153,7 +175,7 @@ TEST_CASE("a sum that hits a limit reports it, and its bound is correct") {
   REQUIRE(full.error_bound <= 1e-12 * full.probability);
   int stopped = 0, useful = 0;
   for (std::int64_t steps = 1; steps < 100'000'000; steps = steps * 8 / 7 + 1) {
-    const chance::LossProbability part = chance::loss_probability(model, steps);
+    const chance::LossProbability part = chance::loss_probability(model, {.diagram = 0, .probability = steps});
     CAPTURE(steps);
     if (!part.complete) ++stopped;
     if (!part.complete && part.error_bound < full.probability) ++useful;
@@ -167,30 +189,16 @@ TEST_CASE("a sum that hits a limit reports it, and its bound is correct") {
 
 TEST_CASE("an additional zone, and a manager that moves there") {
   std::mt19937 random(20260103);
-  for (int round = 0; round < test::cases(40); ++round) {
+  for (int round = 0; round < test::cases(80); ++round) {
+    CAPTURE(round);
     const chance::LossModel model = random_loss_model(random);
-    const std::vector<double> own = {random_p(random), random_p(random)};
-    std::vector<int> around;
-    for (int d = 0; d < static_cast<int>(model.domains.size()); ++d)
-      if (pick(random, 4) == 0) around.push_back(d);
-    const chance::LossModel added = chance::with_manager(model, 0.125, own, around);
-    const int managers = static_cast<int>(added.manager_p.size());
-    CHECK(added.fatal == managers - (managers / 2 + 1) + 1);
-    CHECK(is_near(chance::loss_probability(added).probability, exact_loss(added)));
-    // After removing it, the model equals the former one, except for empty domains.
-    const chance::LossModel back = chance::without_manager(added, managers - 1);
-    CHECK(back.fatal == model.fatal);
-    CHECK(exact_loss(back) == exact_loss(model));
-    const chance::LossModel moved = chance::without_manager(added, pick(random, managers - 1));
-    CHECK(static_cast<int>(moved.manager_p.size()) == managers - 1);
-    CHECK(is_near(chance::loss_probability(moved).probability, exact_loss(moved)));
+    const double p = random_p(random);
+    const int moved = pick(random, static_cast<int>(model.manager_p.size()));
+    chance::ManagerLosses losses(model, round % 2 == 0 ? chance::LossLimits() : kWithoutCrossing);
+    CHECK(is_near(losses.with_new_manager(p, -1), exact_loss(with_new_manager(model, p, -1))));
+    CHECK(is_near(losses.with_new_manager(p, moved), exact_loss(with_new_manager(model, p, moved))));
+    CHECK(is_near(losses.of_quorum().probability, exact_loss(model)));
   }
-  const chance::LossModel two =
-      chance::without_manager({2, {0.1, 0.2, 0.3}, {{{0, 1}, 0.4, {}}, {{1, 2}, 0.5, {}}}}, 1);
-  CHECK(two.fatal == 1);
-  CHECK(two.manager_p == std::vector<double>{0.1, 0.3});
-  CHECK(two.domains[0].managers == std::vector<int>{0});
-  CHECK(two.domains[1].managers == std::vector<int>{1});
 }
 
 }  // namespace planner::test::loss_probability_test

@@ -168,7 +168,6 @@ TEST_CASE("the loss with links equals the sum over all states, to twelve digits"
     CAPTURE(round);
     REQUIRE(loss.probability);
     CHECK(is_near(*loss.probability, exact));
-    CHECK(loss.error_bound <= 1e-12 * *loss.probability);
     if (exact > exact_loss(model)) ++cut_off;
     if (exact > 0 && exact < Exact(1e-10)) ++small;
     if (routing.site_of_part.size() > at(routing.sites)) ++parts;

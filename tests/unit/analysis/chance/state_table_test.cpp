@@ -39,23 +39,22 @@ TEST_CASE("the table has the chance of a loss, of one more zone, and every impor
   int tiny = 0;
   for (int round = 0; round < test::cases(250); ++round) {
     CAPTURE(round);
-    const chance::LossModel model = uncertain(random_loss_model(random));
+    chance::LossModel model = uncertain(random_loss_model(random));
+    model.domains.push_back({{0}, 0, {}});
     const int managers = static_cast<int>(model.manager_p.size());
-    const chance::StateTable table = chance::tabulate(model);
+    const chance::StateTable table = chance::tabulate(model).value();
     const Exact loss = exact_loss(model);
     CHECK(is_near(chance::loss_in(table, model.fatal), loss));
     if (loss > 0 && loss < Exact(1e-15)) ++tiny;
 
-    const double own[] = {0.125, 0.25};
-    const double new_p = 1 - (1 - 0.5) * (1 - own[0]) * (1 - own[1]);
-    const chance::LossModel more = chance::with_manager(model, 0.5, own);
+    const double new_p = 0.625;
+    const chance::LossModel more = with_new_manager(model, new_p, -1);
     CHECK(is_near(chance::loss_in(table, more.fatal, -1, new_p), exact_loss(more)));
     const int giver = pick(random, managers);
-    const chance::LossModel moved = chance::without_manager(more, giver);
+    const chance::LossModel moved = with_new_manager(model, new_p, giver);
     CHECK(is_near(chance::loss_in(table, moved.fatal, giver, new_p), exact_loss(moved)));
 
-    const std::vector<std::vector<int>> sets{{0}, {}};
-    const chance::Importances found = chance::importance_in(table, model, sets);
+    const chance::Importances found = chance::importance_in(table, model);
     const auto difference = [&](const auto& part) {
       chance::LossModel down = model, up = model;
       part(down) = 1;
@@ -63,33 +62,26 @@ TEST_CASE("the table has the chance of a loss, of one more zone, and every impor
       return exact_loss(down) - exact_loss(up);
     };
     for (std::size_t d = 0; d < model.domains.size(); ++d)
-      CHECK(is_near(found.domains[d].birnbaum,
-                    difference([&](chance::LossModel& of) -> double& { return of.domains[d].p; })));
+      CHECK(is_near(found.domains[d], difference([&](chance::LossModel& of) -> double& { return of.domains[d].p; })));
     for (std::size_t m = 0; m < model.manager_p.size(); ++m)
-      CHECK(is_near(found.managers[m].birnbaum,
-                    difference([&](chance::LossModel& of) -> double& { return of.manager_p[m]; })));
-    chance::LossModel lost = model;
-    lost.domains.push_back({{0}, 1, {}});
-    CHECK(is_near(found.sets[0].birnbaum, exact_loss(lost) - loss));
-    CHECK(found.sets[1].birnbaum == 0);
+      CHECK(is_near(found.managers[m], difference([&](chance::LossModel& of) -> double& { return of.manager_p[m]; })));
   }
   CHECK(tiny > 10);
 }
 
-TEST_CASE("the table is made where many domains cross, and agrees with conditioning") {
-  CHECK(!chance::tabulate_crossing(crossing(5)));
+TEST_CASE("the table agrees with the diagram where many domains cross, and has limits") {
   const chance::LossModel model = crossing(20);
-  const std::optional<chance::StateTable> table = chance::tabulate_crossing(model);
+  const std::optional<chance::StateTable> table = chance::tabulate(model);
   REQUIRE(table);
-  const chance::LossProbability other = chance::loss_probability(model);
-  CHECK(chance::loss_in(*table, model.fatal) ==
-        doctest::Approx(other.probability + other.error_bound / 2).epsilon(1e-9));
+  const double in_table = chance::loss_in(*table, model.fatal);
+  CHECK(is_near(chance::loss_probability(model, {.diagram = 4'000'000}).probability, Exact(in_table)));
+  CHECK(chance::loss_probability(model, {.diagram = 0}).probability == in_table);
   chance::LossModel certain = model;
   certain.domains[3].p = 1;
-  CHECK(!chance::tabulate_crossing(certain));
+  CHECK(!chance::tabulate(certain));
   chance::LossModel large = model;
   large.manager_p.resize(24, 0.01);
-  CHECK(!chance::tabulate_crossing(large));
+  CHECK(!chance::tabulate(large));
 }
 
 }  // namespace planner::test::state_table_test

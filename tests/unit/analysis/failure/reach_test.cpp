@@ -1,6 +1,4 @@
 // What is left after failures and cuts, compared with checking every pair of nodes.
-#include "planner/analysis/failure/reach.hpp"
-
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -8,6 +6,7 @@
 #include <map>
 
 #include "planner/analysis/failure/simulation.hpp"
+#include "planner/analysis/failure/swarm_sides.hpp"
 #include "planner/base/text/index.hpp"
 #include "planner/input/layout/read_cluster.hpp"
 #include "tests/support/brute_reach.hpp"

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "planner/analysis/links/all_cuts.hpp"
 #include "planner/analysis/links/cut_model.hpp"
 #include "planner/analysis/links/small_cuts.hpp"
 #include "planner/analysis/quorum/listing.hpp"

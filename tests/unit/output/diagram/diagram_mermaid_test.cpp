@@ -37,7 +37,7 @@ TEST_CASE("nested places, node counts, and a sentence on what stops the Swarm") 
 TEST_CASE("edges point to their homes in order, declared domains are outside the tree") {
   model::Cluster cluster = test::layout({{"eu.a", 1, 0, 1}, {"us.a", 1, 0, 1}, {"ap.a", 1, 0, 1}, {"pop.x", 0, 1, 0}});
   model::Place& pop = cluster.topology.places[model::PlaceIndex(6)];
-  pop.edge = true;
+  pop.edge = cluster.topology.places[model::PlaceIndex(7)].edge = true;
   pop.home = {model::PlaceIndex(2), model::PlaceIndex(0)};
   for (model::Pool& pool : cluster.topology.pools)
     if (pool.place == model::PlaceIndex(7)) pool.in_swarm = false;
