@@ -117,9 +117,11 @@ links::Reachability reachability(const model::Cluster& cluster, const links::Sit
   std::vector<model::PlaceIndex> places;
   for (const model::PoolIndex pool : topology.pools.indices())
     if (swarm_nodes_up(topology, failure, pool) > 0) places.push_back(topology.pools[pool].place);
-  for (const model::PlaceIndex place : also)
-    if (const int site = map.site_of_place[place]; cluster.links.empty() || (site >= 0 && outage.site_is_up(site)))
-      places.push_back(place);
+  for (const model::PlaceIndex place : also) {
+    const int site = map.site_of_place[place];
+    const bool is_reachable = site >= 0 && (tunnels.regions.empty() || outage.site_is_up(site));
+    if (cluster.links.empty() || is_reachable) places.push_back(place);
+  }
   return links::reachability(cluster, map, {tunnels, failure.down}, outage, places);
 }
 

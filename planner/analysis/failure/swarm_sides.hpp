@@ -32,8 +32,8 @@ links::Reachability reachability(const model::Cluster& cluster, const links::Sit
 links::TunnelWays tunnels_along_links(const model::Cluster& cluster);
 
 /// This form suits many failures of one cluster: `tunnels` comes from tunnels_along_links.
-/// The places in `also` get a class even without a Swarm node that is up, unless the spec has links, and they are at an
-/// edge or in a region that is down.
+/// The places in `also` get a class even without a Swarm node that is up, unless the spec has links and they are at an
+/// edge, or its tunnels end in their region and that is down.
 links::Reachability reachability(const model::Cluster& cluster, const links::SiteMap& map,
                                  const links::TunnelWays& tunnels, const Failure& failure,
                                  std::span<const model::PlaceIndex> also);
