@@ -184,6 +184,10 @@ std::optional<Rejection> take_body(Pass& pass) {
     if (!kMatters[static_cast<unsigned char>(c)] || !take_pasted_blank(pass)) ++pass.at;
   }
   if (!rejection && !open.empty()) rejection = not_closed(pass.text, open.back());
+  // An inline table may end in a comma. Here it suggests that the next line belongs to the zone, and it would not.
+  if (const std::size_t last = pass.text.find_last_not_of(" \t\r", pass.at - 1); !rejection && pass.text[last] == ',')
+    rejection = Rejection{last, 1, "a comma follows the last key, and a one-line zone ends with its line",
+                          "take it out, or give the zone a header of its own and put the keys on lines of their own"};
   return rejection;
 }
 

@@ -1,6 +1,7 @@
 // Stages: a check for valid UTF-8; the notation pass; a scan for what is too large or too deep for toml++; toml++.
-// toml++ stops at its first error. After a duplicate, or an error in a one-line zone, it is clear where the statement
-// ends, so the statement is blanked and toml++ starts again. After any other error it reads only the text before it.
+// toml++ stops at its first error. After a duplicate, or an error in a one-line zone or in a value of one line, it is
+// clear where the statement ends, so it is blanked and toml++ starts again. After any other error it reads only the
+// text before it.
 #include "planner/base/toml_text/read_toml.hpp"
 
 #include <fmt/format.h>
@@ -81,37 +82,91 @@ void blank_pair(std::string& toml, TokenScan scan) {
   blank(toml, {comma, scan.at});
 }
 
+/// Returns true if the scan is in the value of a statement that has only this line.
+bool is_in_value_of_one_line(TokenScan scan) {
+  const std::size_t begin = scan.statement, end = std::min(scan.text.find('\n', begin), scan.text.size());
+  if (!scan.header_end.empty() || scan.text.substr(begin, scan.at - begin).find('=') == std::string_view::npos)
+    return false;
+  while (scan.at < end) scan_next(scan);
+  const std::string_view last = text_in(scan, scan.token);
+  const bool is_open_string =
+      (last.starts_with('"') || last.starts_with('\'')) && !string_extent(scan.text, scan.token.begin).closed;
+  return scan.at == end && scan.open.empty() && !is_open_string && !last.ends_with('\\') &&
+         (scan.last == Token::value || scan.last == Token::closing);
+}
+
 struct Parsed {
   toml::table table;
   std::vector<text::Finding> findings;
   bool stopped = false;  // a mistake ended the reading
 };
 
+struct ParseError {
+  std::size_t at = 0;
+  std::string description;
+};
+
+/// Returns the offset of the letter in the first \e or \x of a string in double quotes.
+std::optional<std::size_t> first_new_escape(std::string_view toml, ByteRange string) {
+  for (std::size_t at = string.begin; at + 1 < string.end; ++at) {
+    if (toml[at] != '\\') continue;
+    ++at;
+    if (toml[at] == 'e' || toml[at] == 'x') return at;
+  }
+  return std::nullopt;
+}
+
+/// The switch of toml++ for TOML 1.1 allows more than we want: + and letters beyond ASCII in a name without quotes,
+/// which that standard does not, and the escapes \e and \x, which would silently change a path such as "C:\etc".
+std::optional<ParseError> first_unwanted_form(std::string_view toml) {
+  const auto may_be_one = [](char c) { return c == '+' || c == '\\' || static_cast<unsigned char>(c) > 0x7F; };
+  if (std::ranges::none_of(toml, may_be_one)) return std::nullopt;
+  for (TokenScan scan = scan_before(toml, 0); scan.at < toml.size();) {
+    const std::size_t begin = scan.at;
+    scan_next(scan);
+    if (scan.token.begin != begin || scan.token.end <= begin) continue;  // It was a blank or a comment.
+    const char first = toml[begin];
+    if (const auto at = first == '"' ? first_new_escape(toml, scan.token) : std::nullopt)
+      return ParseError{*at, "unknown escape sequence"};
+    if (scan.last == Token::name && !is_bare_key(first) && first != '"' && first != '\'') return ParseError{begin, ""};
+  }
+  return std::nullopt;
+}
+
+/// Sets `table` if there is no error.
+std::optional<ParseError> first_error(std::string_view toml, std::string_view mark, toml::table& table) {
+  std::optional<ParseError> unwanted = first_unwanted_form(toml);
+  try {
+    table = toml::parse(toml, mark);
+  } catch (const toml::parse_error& error) {
+    const std::size_t at = offset_of(toml, error.source().begin);
+    if (!unwanted || at <= unwanted->at) return ParseError{at, std::string(error.description())};
+  }
+  return unwanted;
+}
+
 Parsed parse_around_mistakes(Notation& notation, std::string_view file, std::string_view mark) {
   std::string& toml = notation.toml;
   Parsed parsed;
   for (std::size_t bytes_again = 0; !parsed.stopped;) {
-    try {
-      parsed.table = toml::parse(toml, mark);
-      return parsed;
-    } catch (const toml::parse_error& error) {
-      const std::size_t at = offset_of(toml, error.source().begin);
-      const bool duplicate = is_redefinition(error.description());
-      const text::Mistake mistake = duplicate ? explain_redefinition(notation, at, error.description())
-                                              : explain_syntax_error(notation, at, error.description());
-      parsed.findings.push_back(text::syntax_finding(toml, file, mistake));
-      parsed.findings.back().names_cause = true;
-      const bool zone = std::ranges::binary_search(notation.zone_lines, parsed.findings.back().where.line);
-      bytes_again += at;
-      parsed.stopped = !(duplicate || zone) || parsed.findings.size() == kMostMistakes || bytes_again > kMostBytesAgain;
-      const TokenScan scan = scan_before(toml, mistake.at);
-      if (parsed.stopped)
-        toml.resize(scan.statement);
-      else if (duplicate && !scan.open.empty())
-        blank_pair(toml, scan);
-      else
-        blank_statement(toml, scan);
-    }
+    const std::optional<ParseError> error = first_error(toml, mark, parsed.table);
+    if (!error) return parsed;
+    const bool duplicate = is_redefinition(error->description);
+    const text::Mistake mistake = duplicate ? explain_redefinition(notation, error->at, error->description)
+                                            : explain_syntax_error(notation, error->at, error->description);
+    parsed.findings.push_back(text::syntax_finding(toml, file, mistake));
+    parsed.findings.back().names_cause = true;
+    const bool zone = std::ranges::binary_search(notation.zone_lines, parsed.findings.back().where.line);
+    const TokenScan scan = scan_before(toml, mistake.at);
+    const bool has_clear_end = duplicate || zone || is_in_value_of_one_line(scan);
+    bytes_again += error->at;
+    parsed.stopped = !has_clear_end || parsed.findings.size() == kMostMistakes || bytes_again > kMostBytesAgain;
+    if (parsed.stopped)
+      toml.resize(scan.statement);
+    else if (duplicate && !scan.open.empty())
+      blank_pair(toml, scan);
+    else
+      blank_statement(toml, scan);
   }
   parsed.table = parse_toml(toml).value_or(toml::table());
   return parsed;

@@ -59,9 +59,6 @@ constexpr std::array kHints{
     Hint{kLineStart, "[]}]*", "{found} closes nothing", "take it out"},
     Hint{kLineStart, "[;/]*", "{found} cannot begin a line", "begin a comment with #"},
     Hint{kHeaderStart, "|]*", "this header has no name", "write a name between the brackets", Underline::statement},
-    Hint{kBeforePair | kAfterPair, "|#*", "the {{ that opens here is not closed on its line",
-         "write }} after its last key, or give the table a header and each key a line of its own", Underline::bracket},
-    Hint{kBeforePair, "}*", "a comma follows the last key", "take it out", Underline::token},
     Hint{kBeforePair | kBeforeItem, ",*", "there is nothing before this comma", "take it out"},
     Hint{kAfterDot, "|[]}=]*", "a name is missing after the dot", "write the name, or take the dot out"},
     Hint{kName, "[=.]*", "a name is missing before {found}", "write the name"},
@@ -275,6 +272,16 @@ std::optional<text::Mistake> open_list(const TokenScan& scan, std::size_t at) {
                        "write ] after its last value"};
 }
 
+// An inline table may have several lines, so the error of one without its } shows only later too.
+std::optional<text::Mistake> open_table(TokenScan scan, std::size_t at) {
+  if (open_bracket(scan) != '{') return std::nullopt;
+  const std::size_t begin = scan.open.back().at, depth = scan.open.size();
+  if (at < scan.text.size() && scan.text.find('\n', begin) >= at) return std::nullopt;
+  while (scan.at < scan.text.size() && scan.open.size() >= depth) scan_next(scan);
+  if (scan.open.size() < depth && scan.text[scan.token.begin] == '}') return std::nullopt;
+  return text::Mistake{begin, 1, "the { that opens here is never closed", "write } after its last value"};
+}
+
 }  // namespace
 
 text::Mistake explain_syntax_error(const Notation& notation, std::size_t at, std::string_view description) {
@@ -286,6 +293,7 @@ text::Mistake explain_syntax_error(const Notation& notation, std::size_t at, std
   TokenScan scan = scan_before(toml, at);
   if (std::optional<text::Mistake> it = string_mistake(notation, scan, at, description)) return *it;
   if (std::optional<text::Mistake> it = open_list(scan, at)) return *it;
+  if (std::optional<text::Mistake> it = open_table(scan, at)) return *it;
   if (std::optional<text::Mistake> it = odd_character(toml, at)) return *it;
   if (std::optional<text::Mistake> it = mistyped_number(toml, at)) return *it;
   if (std::optional<text::Mistake> it = list_without_brackets(scan)) return *it;

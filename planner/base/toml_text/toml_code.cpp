@@ -3,6 +3,8 @@
 // An assertion fails on `[=`, which the code after it would refuse correctly.
 #define TOML_ASSERT(expr) static_cast<void>(0)
 #define TOML_IMPLEMENTATION
+// TOML 1.1 lets an inline table have several lines, comments and a last comma.
+#define TOML_ENABLE_UNRELEASED_FEATURES 1
 
 // Two workarounds need private headers, so the build asks for them only up to toml++ 3.4.0, which renamed those
 // headers. The tests in tests/unit/base/toml_text run with every release.

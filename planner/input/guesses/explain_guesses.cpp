@@ -33,13 +33,15 @@ struct Topic {
 };
 
 std::optional<Topic> topic_of(const Record& record, const Item& unknown) {
-  const std::array<Topic, 5> topics{{
+  const std::array<Topic, 6> topics{{
       {&layout::kServiceRecord, " app apps service ", "write one table [services.NAME] for each service"},
       {&layout::kMachineRecord, " host hosts machine machines node nodes server servers ",
        "list the machines in the zones where they are"},
       {&layout::kPoolRecord, " gpu gpus gpu_nodes gpu_workers node_pools pool pools ",
        "list the pools under their role, in each zone"},
       {field_named(layout::kSpecRecord, "network")->extra.record, " ssh ", "write the settings of SSH under [network]"},
+      {field_named(layout::kSpecRecord, "goals")->extra.record, " ha requirements resilience sla slo targets ",
+       "write what the Swarm must survive under [goals]"},
       {&layout::kPlaceRecord, " azs region regions zone zones ",
        "write one table [REGION.ZONE] for each zone, with the number of nodes in that zone"},
   }};

@@ -94,6 +94,9 @@ std::string form_to_write(const Field& field, const toml::node& value) {
   if (field.extra.record != &kFailureRecord) return "";
   const std::string typed = value.is_number() ? fmt::format("{}", value.value_or(0.0)) : value.value_or(std::string());
   const std::string number = toml_text::number_to_write("p", typed);
+  // Someone who writes zone = 1 means a goal, and not that zones never fail.
+  if (number == "0" || number == "1")
+    return "for a failure rate, write { p = 0.001 }. To survive such a loss, write survive under [goals]";
   return number.empty() ? "" : fmt::format("write {{ p = {} }}", number);
 }
 
@@ -235,6 +238,11 @@ void report_unknown_key(Decoder& decoder, const Item& item, const std::string& t
                 fmt::format("{}possible here: {}", near.empty() ? kLookUp : "", fmt::join(known, ", ")));
 }
 
+const Field* misspelt_field(const Record& record, const toml::table& table, std::string_view key) {
+  const std::string_view near = text::nearest(key, names_of(record));
+  return near.empty() || table.contains(near) ? nullptr : find_field(record, near);
+}
+
 void report_unquoted(Decoder& decoder, const Item& item, const Path& path) {
   decoder.error(
       "unknown-key", item.where,
@@ -249,16 +257,19 @@ void decode_record(Decoder& decoder, const Record& record, const toml::table& ta
     const Field* field = find_field(record, item.key);
     if (!field) {
       // The table may only hold numbers: the user forgot the quotes around an id with a dot.
-      if (record.names_a_reference && item.value->is_table())
+      const bool is_unquoted = record.names_a_reference && item.value->is_table();
+      if (is_unquoted)
         report_unquoted(decoder, item, path);
       else if (&record == &kServiceRecord)
         report_unknown_service_key(decoder, item, path);
       else
         report_unknown_key(decoder, item, path.text(), names_of(record));
       decoder.damaged.insert(where);
-      continue;
+      // An unknown key of a service may also mean one of Compose, which is not in the record.
+      field = is_unquoted || &record == &kServiceRecord ? nullptr : misspelt_field(record, table, item.key);
+      if (!field) continue;
     }
-    seen.push_back(item.key);
+    seen.push_back(field == record.rest ? item.key : field->name);
     const Path inner{&path, item.key};
     const std::size_t before = decoder.findings.size();
     decode_field(decoder, *field, item, object, inner);

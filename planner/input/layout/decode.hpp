@@ -84,4 +84,8 @@ void report_unknown_key(Decoder& decoder, const Item& item, const std::string& t
 /// The same for the second half of an id with a dot and without quotes.
 void report_unquoted(Decoder& decoder, const Item& item, const Path& path);
 
+/// Returns the field that an unknown key probably means, unless the table has that one too. Its value is then checked
+/// as that field's, so that its errors do not wait for the next run.
+const Field* misspelt_field(const Record& record, const toml::table& table, std::string_view key);
+
 }  // namespace planner::layout

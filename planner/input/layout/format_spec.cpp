@@ -98,7 +98,7 @@ Gap skip_gap(Printer& printer) {
   }
 }
 
-// Returns whether the list at `at` has a line break outside inner lists and strings.
+// Returns whether the list or the table at `at` has a line break outside inner lists and strings.
 bool spans_lines(const Printer& printer) {
   int depth = 0;
   for (std::size_t at = printer.at; at < printer.text.size();) {
@@ -122,16 +122,17 @@ bool spans_lines(const Printer& printer) {
 
 void new_line(Printer& printer, std::size_t indent, int newlines) {
   while (toml_text::is_blank(printer.out.back())) printer.out.pop_back();
-  if (newlines > 1 && printer.out.back() != '[') printer.out += '\n';
+  if (newlines > 1 && printer.out.back() != '[' && printer.out.back() != '{') printer.out += '\n';
   printer.out += '\n' + std::string(indent, ' ');
 }
 
-// Skips commas: each value gets its own.
+// Prints a list or an inline table over several lines. Skips commas: each item gets its own.
 void print_lines(Printer& printer, std::size_t indent) {
-  ++printer.at;
-  printer.out += '[';
+  const bool is_table = here(printer) == '{';
+  const char closing = is_table ? '}' : ']';
+  printer.out += printer.text[printer.at++];
   bool empty = true, value_before = false;
-  for (Gap gap = skip_gap(printer); here(printer) != ']'; gap = skip_gap(printer)) {
+  for (Gap gap = skip_gap(printer); here(printer) != closing; gap = skip_gap(printer)) {
     const bool breaks = gap.newlines > 0 || (!gap.comment && !value_before);
     if (breaks)
       new_line(printer, indent + 2, gap.newlines);
@@ -142,13 +143,13 @@ void print_lines(Printer& printer, std::size_t indent) {
     if (gap.comment) {
       print_comment(printer);
     } else {
-      print_value(printer, indent + 2);
+      (is_table ? print_assignment : print_value)(printer, indent + 2);
       printer.out += ',';
     }
   }
   ++printer.at;
   if (!empty) new_line(printer, indent, 1);
-  printer.out += ']';
+  printer.out += closing;
 }
 
 void print_one_line(Printer& printer, std::size_t indent) {
@@ -167,7 +168,7 @@ void print_one_line(Printer& printer, std::size_t indent) {
 void print_value(Printer& printer, std::size_t indent) {
   const char c = here(printer);
   if (c == '"' || c == '\'') return print_string(printer);
-  if (c == '{') return print_inline_table(printer, indent);
+  if (c == '{') return spans_lines(printer) ? print_lines(printer, indent) : print_inline_table(printer, indent);
   if (c == '[') return spans_lines(printer) ? print_lines(printer, indent) : print_one_line(printer, indent);
   const std::size_t end = toml_text::end_of_bare_value(printer.text, printer.at);
   printer.out += printer.text.substr(printer.at, end - printer.at);

@@ -10,6 +10,7 @@
 #include "planner/base/text/nearest.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/size_limits.hpp"
+#include "planner/base/text/word_list.hpp"
 #include "planner/base/toml_text/read_toml.hpp"
 #include "planner/input/layout/compose_settings.hpp"
 #include "planner/input/layout/decode_places.hpp"
@@ -20,18 +21,21 @@
 namespace planner::layout {
 namespace {
 
-/// A top-level table that is not a section.
-void decode_top(Decoder& decoder, const Item& item, Spec& spec) {
+/// Decodes a top-level key that is not a section. Returns false if it has reported the key as unknown.
+bool decode_top(Decoder& decoder, const Item& item, Spec& spec) {
   const Path path{nullptr, item.key};
   const std::vector<std::string_view> sections = section_names();
-  if (!item.value->is_table()) return report_unknown_key(decoder, item, "", sections);
+  if (!item.value->is_table()) {
+    report_unknown_key(decoder, item, "", sections);
+    return false;
+  }
   const toml::table& table = *item.value->as_table();
   if (yields_role(table) || (!decoder.complete && yields_attribute(table))) {
     spec.places.push_back(decode_place(decoder, item, path));
-    return;
+    return true;
   }
-  if (report_misspelt_role(decoder, item, path)) return;
-  if (!decoder.complete) return;  // the nodes may be after the syntax error
+  if (report_misspelt_role(decoder, item, path)) return true;
+  if (!decoder.complete) return true;  // the nodes may be after the syntax error
   const std::string_view near = text::nearest(item.key, sections);
   decoder.error(near.empty() ? "invalid-place" : "unknown-key", item.where,
                 near.empty() ? fmt::format("{} is neither a section nor a location with nodes", item.key)
@@ -39,6 +43,7 @@ void decode_top(Decoder& decoder, const Item& item, Spec& spec) {
                 fmt::format("{}sections are {}; every other table is a location and holds nodes, such as workers = 3",
                             near.empty() ? "look up its keys in `swarmplan schema reference`. The " : "",
                             fmt::join(sections, ", ")));
+  return false;
 }
 
 /// A pool of service hosts has a count or a host name, whereas every entry of a stack's `services` is a table.
@@ -111,13 +116,19 @@ void check_sizes(Decoder& decoder, const toml::table& spec) {
   }
 }
 
+/// The keys of Compose are taken out of services and stacks before these are decoded, which a misspelt name prevents.
+const Field* misspelt_section(const toml::table& spec, const Item& item) {
+  const Field* field = misspelt_field(kSpecRecord, spec, item.key);
+  const bool is_section = item.value->is_table() || item.value->is_array_of_tables();
+  return field != nullptr && is_section && !text::is_listed(field->name, " services stack stacks ") ? field : nullptr;
+}
+
 void decode_spec(Decoder& decoder, const toml::table& table, Spec& spec) {
   for (const Item& item : items_of(table)) {
     const Path path{nullptr, item.key};
-    if (const Field* field = find_section(item))
-      decode_field(decoder, *field, item, &spec, path);
-    else
-      decode_top(decoder, item, spec);
+    const Field* field = find_section(item);
+    if (field == nullptr && !decode_top(decoder, item, spec)) field = misspelt_section(table, item);
+    if (field != nullptr) decode_field(decoder, *field, item, &spec, path);
   }
   check_case(decoder, spec.places, {});
   // After an empty [us.west], a bare [az-1] is meant to be in that region.

@@ -110,7 +110,8 @@ std::string emit_spec_reference() {
       "# Spec reference\n\n"
       "A spec is the TOML file that describes your cluster. This page lists every key. To write your first spec, see\n"
       "[Describe your cluster](cluster.md) and [Add your services](services.md). The first example below is a\n"
-      "complete spec, and the others show what you can add to it.\n\n"
+      "complete spec, and the others show what you can add to it. An inline table may have several lines, as in TOML "
+      "1.1.\n\n"
       "`swarmplan schema reference` prints this page. `swarmplan schema` prints a JSON Schema, with which an editor\n"
       "marks most misspelt keys. `swarmplan lint` finds them all.\n";
   std::set<const layout::Record*> seen;

@@ -4,10 +4,12 @@
     compare_with_tomllib.py PRINT_READINGS [COUNT] [SEED]
 
 Every text that tomllib reads comes out of the notation pass unchanged. A text reads here exactly when tomllib reads what
-the pass made of it, but for the limits listed below; and fmt changes nothing that tomllib can see.
+the pass made of it, but for the limits listed below and the inline tables of TOML 1.1;
+and fmt changes nothing that tomllib can see.
 """
 import math
 import pathlib
+import re
 import subprocess
 import sys
 
@@ -28,6 +30,27 @@ def read(text):
         return None
 
 
+TOKEN = re.compile(rb'''"""(?:\\.|[^\\])*?"{3,5}|\'{3}.*?\'{3,5}|"(?:\\.|[^"\\\n])*"|'[^'\n]*'|#[^\n]*|\r\n|.''', re.DOTALL)
+
+
+def in_toml_1_0(text):
+    """Takes out what TOML 1.1 adds to an inline table: line breaks and comments between its pairs, and a last comma."""
+    brackets, tokens, last = [], [], 0  # `last` is the index of the last token that is not a blank
+    for token in TOKEN.findall(text):
+        if brackets[-1:] == [b"{"] and (token in (b"\n", b"\r\n") or token.startswith(b"#")) and tokens[last] != b"=":
+            token = b" "
+        if token == b"}" and tokens[last:last + 1] == [b","] and b"".join(tokens[:last]).rstrip()[-1:] != b"{":
+            tokens[last] = b" "
+        if token in (b"[", b"{"):
+            brackets.append(token)
+        elif token in (b"]", b"}") and brackets:
+            brackets.pop()
+        if token not in (b" ", b"\t"):
+            last = len(tokens)
+        tokens.append(token)
+    return b"".join(tokens)
+
+
 def same(a, b):
     if isinstance(a, dict):
         return isinstance(b, dict) and a.keys() == b.keys() and all(same(a[key], b[key]) for key in a)
@@ -39,14 +62,14 @@ def same(a, b):
 
 
 def difference(text, toml, message, formatted):
-    theirs, rewritten = read(text), read(toml)
+    theirs, rewritten = read(text), read(in_toml_1_0(toml))
     if theirs is not None and toml != text.removeprefix(b"\xef\xbb\xbf"):
         return "the notation pass changed valid TOML"
     if not message and rewritten is None:
         return "we read what tomllib refuses"
     if message and theirs is not None and not any(limit in message for limit in OUR_LIMITS):
         return "we refuse what tomllib reads: " + message
-    if not message and not same(rewritten, read(formatted)):
+    if not message and not same(rewritten, read(in_toml_1_0(formatted))):
         return "fmt changed the table"
     return ""
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <sstream>
+#include <tuple>
 
 #include "planner/base/text/text_position.hpp"
 #include "planner/base/toml_text/notation.hpp"
@@ -58,7 +59,15 @@ std::string broken_format(std::string_view text, const toml_text::TomlReading& r
 
 bool toml_parser_accepts(std::string_view text) {
   try {
-    const toml::table table = toml::parse(text, std::string_view());
+    std::ignore = toml::parse(text, std::string_view());
+    // With its switch for TOML 1.1, toml++ also takes letters beyond ASCII in a name without quotes, which the standard
+    // does not. A tilde is valid in the same places as such a letter should be.
+    std::string ascii;
+    for (const char c : without_bom(text)) {
+      const auto byte = static_cast<unsigned char>(c);
+      ascii += byte > 0x7F ? "~" + std::to_string(byte) : std::string(1, c);
+    }
+    std::ignore = toml::parse(ascii, std::string_view());
     return true;
   } catch (const toml::parse_error&) {
     return false;

@@ -70,6 +70,10 @@ TEST_CASE("a dotted name on one line is refused with the cure") {
   CHECK(refused(" [us.\"we.st\"] managers = 1\n").starts_with("1:2 a one-line zone has one name: write [us] above it"));
 }
 
+TEST_CASE("a comma at the end is refused, because the next line would not belong to the zone") {
+  CHECK(refused("[az-1] managers = 1, # c\nworkers = 2\n").starts_with("1:20 a comma follows the last key"));
+}
+
 TEST_CASE("a body that does not close on its line is refused at the open bracket") {
   CHECK(refused("[az-1] x = [ 1, { y = 2 }\n").starts_with("1:12 the [ that opens here is not closed on its line"));
   CHECK(refused("[az-1] x = { y = [ 1 }\n").starts_with("1:22 } closes nothing on this line"));

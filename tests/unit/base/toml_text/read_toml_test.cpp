@@ -68,7 +68,7 @@ TEST_CASE("every spec of the corpus is read without findings") {
 
 TEST_CASE("messages on one-line zones refer to the user's own text") {
   CHECK(reported("[az-1] managers = 1 workers = 2\n") == "1:21 a comma is missing between two keys");
-  CHECK(reported("[az-1] managers = 1,\n") == "1:20 a comma follows the last key");
+  CHECK(reported("[az-1] managers = 1,\n") == "");
   CHECK(reported("[az-1] managers = , workers = 2\n") == "1:19 managers has no value");
   CHECK(reported("[az-1] managers = 1, workers =\n") == "1:31 workers has no value");
   CHECK(reported("[az-1] managers # c\n") == "1:8 managers has no value");
@@ -83,20 +83,20 @@ TEST_CASE("messages on one-line zones refer to the user's own text") {
 }
 
 TEST_CASE("all mistakes on one-line zones are reported, and the rest is read") {
-  const std::string text = "[us.west]\n[az-1] managers 1\n[a.b] x = 1\n[az-2] workers = 1,\n[az-3] workers = 7\n";
+  const std::string text = "[us.west]\n[az-1] managers 1\n[a.b] x = 1\n[az-2] workers = 1,,\n[az-3] workers = 7\n";
   CHECK(reported(text) ==
         "2:17 = is missing after managers\n"
         "3:1 a one-line zone has one name: write [a] above it, or put the keys on lines of their own\n"
-        "4:19 a comma follows the last key");
+        "4:20 there is nothing before this comma");
   const toml_text::TomlReading reading = toml_text::read_toml(text, "");
   CHECK(!reading.complete);
   CHECK(reading.table.at_path("us.west.az-3.workers").value<int>() == 7);
   CHECK(reading.table.at_path("us.west").as_table()->size() == 1);
 }
 
-TEST_CASE("the first syntax error of TOML is reported, and everything before it is read") {
-  const std::string text = "[us.west]\nx = 1\nname = shop\ny = = 2\n[us.east]\nz = 1\n";
-  CHECK(reported(text) == "3:8 shop has no quotes");
+TEST_CASE("reading goes on after a wrong value of one line, and ends at any other syntax error") {
+  const std::string text = "[us.west]\nname = shop\ny = = 2\nx = 1\nzone: a\n[us.east]\nz = b\n";
+  CHECK(reported(text) == "2:8 shop has no quotes\n3:5 there is a second =\n5:5 = is missing after zone");
   const toml_text::TomlReading reading = toml_text::read_toml(text, "");
   CHECK(!reading.complete);
   CHECK(reading.table.at_path("us.west.x").value<int>() == 1);
@@ -112,7 +112,14 @@ TEST_CASE("positions are exact, in code points, at the mistake") {
   CHECK(reported("nodes = [\n  { a = 1 },\n  { b = 2 }\n\n[us.west]\nx = 1\n") ==
         "1:9 the [ that opens here is never closed");
   CHECK(reported("nodes = [\n  { a = 1 }\n  { b = 2 }\n]\n") == "3:3 a comma is missing between two values");
-  CHECK(reported("a = {\n  b = 1\n}\n") == "1:5 the { that opens here is not closed on its line");
+  CHECK(reported("a = {\n  b = 1,  # c\n}\n") == "");
+  CHECK(reported("a = {\n  b = 1\n  c = 2\n}\n") == "3:3 a comma is missing between two keys");
+  CHECK(reported("a = { b = 1\nc = { d = 2 }\n[e]\n") == "1:5 the { that opens here is never closed");
+  CHECK(reported("a = \"C:\\etc\"\n").starts_with("1:8 a backslash before e"));
+  CHECK(reported("a = \"C:\\\\etc\"\nb = 'C:\\x41'\n") == "");
+  CHECK(reported("a = run \\\n b=c\n") == "1:5 run has no quotes");
+  CHECK(reported("a = \"echo\n b=c\n d\"\n") == "1:5 the \" that begins here is not closed on its line");
+  CHECK(reported("a+b = 1\n").starts_with("1:2 "));
 }
 
 TEST_CASE("common mistakes in TOML") {

@@ -43,7 +43,7 @@ constexpr Hinted kCases[] = {
     {"a = [1,, 2]\n", "1:8 there is nothing before this comma", "take it out"},
     {"a = [1,\nb = 2\n", "1:5 the [ that opens here is never closed", "write ]"},
     {"a = [1,\n", "1:5 the [ that opens here is never closed", "write ]"},
-    {"a = { b = 1 # c\n", "1:5 the { that opens here is not closed on its line", "write }"},
+    {"a = { b = 1 # c\n", "1:5 the { that opens here is never closed", "write }"},
     {"a = '\n", "1:5 the ' that begins here is not closed on its line", "write '"},
     {"a = '''x\n\n", "1:5 the ''' that begins here is never closed", "write '''"},
     {"a = \"x\xE2\x80\x9D\n", "1:7 curly quote \xE2\x80\x9D U+201D, pasted from a web page", "write \""},

@@ -49,6 +49,11 @@ TEST_CASE("fmt keeps multi-line lists and adds a comma after the last value") {
   CHECK(formatted("a = { b = [\n1 ] }\n") == "a = { b = [\n  1,\n] }\n");
 }
 
+TEST_CASE("fmt keeps an inline table of several lines, with its comments") {
+  CHECK(formatted("a={\nb=1, # c\n\n d.e={f=[1]}}\ng={h=1,}\n") ==
+        "a = {\n  b = 1,  # c\n\n  d.e = { f = [1] },\n}\ng = { h = 1 }\n");
+}
+
 TEST_CASE("fmt leaves every formatted spec of the corpus unchanged") {
   for (const test::CorpusText& spec : test::corpus_specs()) {
     CAPTURE(spec.title);

@@ -33,7 +33,7 @@ TEST_CASE("generated TOML is valid, passes unchanged, and can be read and format
 TEST_CASE("damaged texts satisfy every property") {
   Random random{2};
   std::vector<CorpusText> seeds = corpus_specs();
-  for (const char* name : {"valid.txt", "invalid.txt", "zones.txt"})
+  for (const char* name : {"valid.txt", "toml_1_1.txt", "invalid.txt", "zones.txt"})
     for (CorpusText& text : corpus_file(name)) seeds.push_back(std::move(text));
   int refused = 0, accepted = 0;
   for (int i = 0; i < test::cases(8000); ++i) {
@@ -48,7 +48,9 @@ TEST_CASE("damaged texts satisfy every property") {
 }
 
 TEST_CASE("valid texts of the corpus are accepted, invalid ones refused") {
-  for (const CorpusText& it : corpus_file("valid.txt")) {
+  std::vector<CorpusText> valid = corpus_file("valid.txt");
+  for (CorpusText& text : corpus_file("toml_1_1.txt")) valid.push_back(std::move(text));
+  for (const CorpusText& it : valid) {
     CAPTURE(it.title);
     CHECK(toml_parser_accepts(it.text));
     CHECK(toml_text::read_toml(it.text, "").findings.empty());
