@@ -3,7 +3,7 @@ include(planner/cmake/embed.cmake)
 include(planner/cmake/modules.cmake)
 include(planner/cmake/rule_registry.cmake)
 
-add_library(planner STATIC $<TARGET_OBJECTS:rule_pages> ${CMAKE_BINARY_DIR}/rule_registry.cpp ${TOML_CODE})
+add_library(planner STATIC $<TARGET_OBJECTS:rule_pages> ${TOML_CODE})
 
 # Values and formats that everything else uses.
 module(planner/base/text HOTTEST ascii utf8 visible_text)

@@ -1,6 +1,6 @@
-# Turns the Markdown pages of the rules into constants of the type RulePage (rule_page.hpp).
+# Turns the Markdown pages of the rules into constants of the type Rule (rule.hpp), and lists them.
 #
-#   cmake -DPAGES=FILE;FILE… -DOUTPUT=FILE -P embed_pages.cmake
+#   cmake -DPAGES=FILE;FILE… -DGROUPS=FOLDER|TITLE;… -DOUTPUT=FILE -P embed_pages.cmake
 #
 # A page has the parts of planner/rules/checks/new_rule.md.in, in that order. The lines of a paragraph are joined, an example is taken as it
 # is, and a comment on a line of its own before an example is skipped. Anything else stops the build.
@@ -86,7 +86,55 @@ function(follow_link variable)
   set(${variable} "${reason}" PARENT_SCOPE)
 endfunction()
 
-# The definition of the constant `page` in the namespace of the rule.
+# Moves the line "- KEY: VALUE" from the start of `rest` into the variable OUT, which stays empty if another line is there.
+macro(take_field key out)
+  set(${out} "")
+  if(rest MATCHES "^- ${key}: ([^\n]+)\n(.*)$")
+    set(${out} "${CMAKE_MATCH_1}")
+    set(rest "${CMAKE_MATCH_2}")
+  endif()
+endmacro()
+
+# The list in the head of a page as statements that set the fields of `rule`, and as declarations of its checks.
+function(fields rest statements_out declarations_out)
+  take_field(severity severity)
+  take_field(reads reads)
+  take_field(harm harm)
+  take_field("only if" only_if)
+  take_field(flags flags)
+  take_field(mend mend)
+  if(NOT severity MATCHES "^(error|warning|info)$" OR NOT reads MATCHES "^[A-Za-z]+(, [A-Za-z]+)?$" OR
+     NOT harm MATCHES "^[a-z_]+$" OR NOT rest MATCHES "^\n*$")
+    refuse("the summary must be followed by a list of severity, reads and harm, and then only if, flags and mend where they apply")
+  endif()
+  set(statements "  rule.severity = text::Severity::${severity};\n  rule.harm = model::Harm::${harm};\n")
+  set(declarations "")
+  set(field check)
+  string(REPLACE ", " ";" reads "${reads}")
+  foreach(input IN LISTS reads)
+    string(APPEND declarations "std::vector<text::Finding> check(const ${input}&);\n")
+    string(APPEND statements "  rule.${field} = Check(CheckOf<${input}>{check});\n")
+    set(field also)
+  endforeach()
+  string(REPLACE ", " ";" flags "${flags}")
+  foreach(flag IN LISTS flags)
+    if(NOT RULE_HEADER MATCHES "\nstruct Rule {.* bool ${flag} = false")
+      refuse("planner/rules/rule.hpp has no flag \"${flag}\"")
+    endif()
+    string(APPEND statements "  rule.${flag} = true;\n")
+  endforeach()
+  if(NOT only_if STREQUAL "")
+    literal("${only_if}" only_if)
+    string(APPEND statements "  rule.only_if = ${only_if};\n")
+  endif()
+  if(NOT mend STREQUAL "")
+    string(APPEND statements "  rule.mend = ${mend};\n")
+  endif()
+  set(${statements_out} "${statements}" PARENT_SCOPE)
+  set(${declarations_out} "${declarations}" PARENT_SCOPE)
+endfunction()
+
+# The definition of the constant `kRule` in the namespace of the rule.
 function(embed page out)
   get_filename_component(space "${page}" NAME_WE)
   string(REPLACE "_" "-" name "${space}")
@@ -96,10 +144,12 @@ function(embed page out)
   take_until("\n## Good\n" bad "the heading \"## Good\" must follow \"## Bad\"")
   take_until("\n## Fix\n" good "the heading \"## Fix\" must follow \"## Good\"")
   take_until("\n## lint --fix\n" fix "the heading \"## lint --fix\" must follow \"## Fix\"")
-  if(NOT head MATCHES "^# ${name}\n\n> ([^\n]+)\n*$")
+  if(NOT head MATCHES "^# ${name}\n\n> ([^\n]+)\n\n(.*)$")
     refuse("the page must begin with \"# ${name}\", an empty line, and a summary of one line after \"> \"")
   endif()
+  set(list "${CMAKE_MATCH_2}")
   literal("${CMAKE_MATCH_1}" summary)
+  fields("${list}" statements declarations)
   prose(Why "${why}" why)
   examples(Bad "${bad}" bad)
   examples(Good "${good}" good)
@@ -107,26 +157,60 @@ function(embed page out)
   follow_link(rest)
   prose("lint --fix" "${rest}" automatic)
   set(${out} "
-namespace planner::rules::${space} {
-constexpr text::SourceFile bad[] = {\n${bad}};
-constexpr text::SourceFile good[] = {\n${good}};
-extern constexpr RulePage page{
-    .summary = ${summary},
-    .why = ${why},
-    .fix = ${fix},
-    .automatic = ${automatic},
-    .bad = bad,
-    .good = good,
-};
+namespace ${space} {
+${declarations}constexpr text::SourceFile kBad[] = {\n${bad}};
+constexpr text::SourceFile kGood[] = {\n${good}};
+constexpr Rule kRule = [] {
+  Rule rule;
+  rule.name = \"${name}\";
+  rule.page = {${summary}, ${why}, ${fix}, ${automatic}, kBad, kGood};
+${statements}  return rule;
+}();
 }
 " PARENT_SCOPE)
 endfunction()
 
 file(READ "${CMAKE_CURRENT_LIST_DIR}/../rules/checks/by_hand.md" BY_HAND)
-set(code "// Written by planner/cmake/embed_pages.cmake from planner/rules/checks/*/*.md.\n")
-string(APPEND code "#include \"planner/rules/rule_page.hpp\"\n")
-foreach(page IN LISTS PAGES)
-  embed("${page}" definition)
-  string(APPEND code "${definition}")
+file(READ "${CMAKE_CURRENT_LIST_DIR}/../rules/rule.hpp" RULE_HEADER)
+set(definitions "")
+set(pointers "")
+set(rows "")
+set(first 0)
+foreach(group IN LISTS GROUPS)
+  string(REGEX MATCH "^(.*)[|](.*)$" group "${group}")
+  set(folder "${CMAKE_MATCH_1}")
+  set(title "${CMAKE_MATCH_2}")
+  set(pages ${PAGES})
+  list(FILTER pages INCLUDE REGEX "(^|/)${folder}/[^/]+$")
+  list(FILTER PAGES EXCLUDE REGEX "(^|/)${folder}/[^/]+$")
+  foreach(page IN LISTS pages)
+    embed("${page}" definition)
+    get_filename_component(space "${page}" NAME_WE)
+    string(APPEND definitions "${definition}")
+    string(APPEND pointers "    &${space}::kRule,\n")
+  endforeach()
+  list(LENGTH pages count)
+  string(APPEND rows "    RuleGroup{\"${folder}\", \"${title}\", std::span(kRules).subspan(${first}, ${count})},\n")
+  math(EXPR first "${first} + ${count}")
 endforeach()
-file(WRITE "${OUTPUT}" "${code}")
+foreach(page IN LISTS PAGES)
+  refuse("its folder is not in RULE_GROUPS of planner/cmake/rule_registry.cmake")
+endforeach()
+
+file(WRITE "${OUTPUT}" "// Written by planner/cmake/embed_pages.cmake from planner/rules/checks/*/*.md.
+#include <array>
+
+#include \"planner/rules/lint_fix/mend.hpp\"
+#include \"planner/rules/rule.hpp\"
+
+namespace planner::rules {
+using live::Swarm;
+using stackfile::StackFile;
+${definitions}
+constexpr std::array kRules{\n${pointers}};
+constexpr std::array kGroups{\n${rows}};
+
+std::span<const Rule* const> all_rules() { return kRules; }
+std::span<const RuleGroup> rule_groups() { return kGroups; }
+}
+")

@@ -7,6 +7,7 @@
 #include <tuple>
 
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
 
@@ -75,8 +76,12 @@ JoinKind join_kind(const text::Finding& finding, bool shared) {
 
 std::string the_same_for(const std::vector<std::string>& places) {
   constexpr std::size_t kMostInSentence = 50;
-  return "; the same for " +
+  return "the same for " +
          (places.size() > kMostInSentence ? text::folded(places, kMostInSentence) : text::join(places, " and "));
+}
+
+std::string with_clause(const std::string& text, const std::string& clause) {
+  return clause.empty() ? text : text + "; " + clause;
 }
 
 std::string added_detail(const text::Finding& finding, const text::Finding& first) {
@@ -96,7 +101,8 @@ std::vector<JoinedFinding> parts_of(const JoinedFinding& joined) {
   return parts;
 }
 
-std::string message_of_part(const JoinedFinding& joined) {
+/// Returns "the same for b and c", or an empty string if the group has only one position.
+std::string others_in(const JoinedFinding& joined) {
   const text::Finding& first = joined.first();
   std::set<std::string_view> named{"", name_in(first)};
   std::vector<std::string> others;
@@ -106,18 +112,24 @@ std::string message_of_part(const JoinedFinding& joined) {
     if (named.insert(name_in(*finding)).second) others.emplace_back(name_in(*finding));
     positions.insert(position_of(*finding));
   }
-  if (!others.empty()) return first.message + the_same_for(others);
+  if (!others.empty()) return the_same_for(others);
   const int more = static_cast<int>(positions.size()) - 1;
-  if (more == 0) return first.message;
-  return first.message + "; the same in " + text::counted(more, "more place");
+  return more == 0 ? "" : "the same in " + text::counted(more, "more place");
 }
+
+std::string message_of_part(const JoinedFinding& joined) {
+  return with_clause(joined.first().message, others_in(joined));
+}
+
+/// A head such as "services.web.ports" only says where the mistake is.
+bool states_fact(std::string_view head) { return head.find(' ') != std::string_view::npos; }
 
 std::string fix_of_part(const JoinedFinding& joined) {
   const std::string& first = joined.first().help;
   std::vector<std::string> others;
   for (const text::Finding* finding : joined.all)
     if (finding->help != first) others.emplace_back(name_in(*finding));
-  return others.empty() ? first : first + the_same_for(others);
+  return others.empty() ? first : with_clause(first, the_same_for(others));
 }
 
 }  // namespace
@@ -163,6 +175,19 @@ std::string message_of(const JoinedFinding& joined) {
   for (const JoinedFinding& part : parts_of(joined))
     message += (message.empty() ? "" : ". Also, ") + message_of_part(part);
   return message;
+}
+
+DividedMessage divided_message(const JoinedFinding& joined, int columns) {
+  if (std::string whole = message_of(joined); text::width_of(whole) <= columns) return {std::move(whole), {}};
+  const std::vector<JoinedFinding> parts = parts_of(joined);
+  const text::Statement& message = joined.first().message;
+  DividedMessage divided{message, {}};
+  if (text::width_of(message) > columns && !message.tail().empty() && states_fact(message.head()))
+    divided = {std::string(message.head()), {std::string(message.tail())}};
+  if (std::string others = others_in(parts.front()); !others.empty()) divided.rest.push_back(std::move(others));
+  for (const JoinedFinding& part : std::span(parts).subspan(1))
+    divided.rest.push_back("also, " + message_of_part(part));
+  return divided;
 }
 
 std::string fix_of(const JoinedFinding& joined) {

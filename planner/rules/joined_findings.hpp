@@ -28,6 +28,15 @@ std::vector<JoinedFinding> join_findings(std::span<const text::Finding> findings
 /// no other names.
 std::string message_of(const JoinedFinding& joined);
 
+/// Has the same words as message_of, divided so that the first part fits on one line.
+struct DividedMessage {
+  std::string first_line;
+  std::vector<std::string> rest;  // the consequence, and the other services that have the same mistake
+};
+
+/// The first line has at most `columns` characters, unless the first fact alone is longer.
+DividedMessage divided_message(const JoinedFinding& joined, int columns);
+
 /// Returns the merged fix, such as "add a zone in ams; the same for lon and par", or "" if the findings have none.
 std::string fix_of(const JoinedFinding& joined);
 

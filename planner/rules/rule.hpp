@@ -10,11 +10,11 @@
 #include "planner/analysis/capacity/stack_room.hpp"
 #include "planner/base/model/cluster.hpp"
 #include "planner/base/text/finding.hpp"
+#include "planner/base/text/sources.hpp"
 #include "planner/input/stackfile/stack.hpp"
 #include "planner/input/stackfile/stack_file.hpp"
 #include "planner/rules/allow.hpp"
 #include "planner/rules/facts.hpp"
-#include "planner/rules/rule_page.hpp"
 
 namespace planner::rules {
 
@@ -99,9 +99,22 @@ using Check = std::variant<std::monostate, CheckOf<Facts>, CheckOf<stackfile::St
 struct ToMend;
 struct Mend;
 
+/// Has what `swarmplan explain RULE` prints. In each text, a paragraph is one line.
+struct RulePage {
+  std::string_view summary;    // `summary` describes the mistake in one line.
+  std::string_view why;        // `why` explains the consequence, with numbers and a source.
+  std::string_view fix;        // `fix` tells the user what to change.
+  std::string_view automatic;  // `automatic` says what `lint --fix` does, or why it does nothing.
+  /// These files are the smallest input with the mistake, and also test the rule.
+  std::span<const text::SourceFile> bad;
+  std::span<const text::SourceFile> good;  // These files are the same input without the mistake.
+};
+
+/// The build makes each rule from its page, planner/rules/checks/GROUP/NAME.md. The list in the head of the page sets
+/// the fields: `reads` names the arguments of its functions `check`, and `flags` the fields that are true.
 struct Rule {
   std::string_view name;       // the bad thing: "quorum-lost-with-domain"
-  text::Severity severity;     // the highest possible one; each Finding has its own
+  text::Severity severity = text::Severity::error;  // the highest possible one; each Finding has its own
   model::Harm harm = model::Harm::unstated;  // what its finding can do to a service: see hazards.hpp
   std::string_view only_if = {};  // the condition of a verdict, if the harm is not certain; {} stands for the services
   bool judged = false;         // the rule reads the harm from the facts of the judge, which needs no finding to know it
@@ -120,8 +133,8 @@ struct Rule {
   bool on_keys = false;  // it is about the keys of a file as they are written, not about the services that they give
   bool minor_hints = false;    // few users act on its hints, so lint lists them only on request
   bool fix_has_command = false;  // so the fixes for several places are not joined, and each can be copied
-  const RulePage& page;        // its text and examples, from GROUP/NAME.md
-  Check check;
+  RulePage page = {};
+  Check check = {};
   Check also = {};                        // for a rule on two kinds of input
   Mend (*mend)(const ToMend&) = nullptr;  // for findings in stack files
 };
@@ -133,7 +146,7 @@ struct RuleGroup {
   std::span<const Rule* const> rules;  // by name
 };
 
-/// All rules by group. CMake generates the array: see rule_registry.cmake.
+/// All rules by group. The build generates the array: see embed_pages.cmake.
 std::span<const Rule* const> all_rules();
 
 std::span<const RuleGroup> rule_groups();

@@ -40,7 +40,11 @@ struct RuleRun {
 
   void operator()(std::monostate) const {}
   void operator()(CheckOf<Facts> check) const {
-    if (inputs.facts != nullptr) add(check(*inputs.facts), inputs.facts->file);
+    if (inputs.facts == nullptr) return;
+    std::vector<text::Finding> found = check(*inputs.facts);
+    for (text::Finding& finding : found)
+      finding.about_layout = finding.file.empty() && finding.where == inputs.facts->cluster.where;
+    add(std::move(found), inputs.facts->file);
   }
   void operator()(CheckOf<live::Swarm> check) const {
     if (inputs.facts != nullptr && inputs.facts->dump) add(check(*inputs.facts->dump), inputs.facts->file);

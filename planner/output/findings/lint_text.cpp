@@ -11,13 +11,14 @@
 #include "planner/base/text/text_position.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/output/findings/excerpt.hpp"
-#include "planner/rules/joined_findings.hpp"
+#include "planner/rules/one_cause.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::findings {
 namespace {
 
 constexpr int kPageColumns = 118;
+constexpr int kFirstLineColumns = 160;     // after the position
 constexpr std::size_t kMostOfText = 2000;  // of a name or a sentence: a hostile file may have endless words
 constexpr std::size_t kMostOfARule = 50;   // positions shown per rule
 constexpr std::size_t kMostExcerpts = 100;
@@ -72,20 +73,25 @@ std::string position_words(const text::Finding& finding) {
   return fmt::format("{}:{}:{}", shown(finding.file), finding.where.line, finding.where.column);
 }
 
+/// The first line is never wrapped, because editors read the position and the message from it.
 Terminal first_position_text(const rules::JoinedFinding& joined, const IndexedFile* index, const Paint& paint,
                              std::optional<int> columns) {
   const text::Finding& finding = joined.first();
-  const std::string place = position_words(finding) + ":";
   const std::string severity = fmt::format("{}:", text::name_of(finding.severity));
-  const std::string start = place + " " + severity;
-  const std::string head =
-      broken(fmt::format("{} {} [{}]", start, shown(rules::message_of(joined)), shown(finding.rule)), columns) + "\n";
-  Terminal text = head.starts_with(start)
-                      ? paint(kBoldType, place) + " " + paint(colour_of(finding.severity), severity) +
-                            terminal_lines(head.substr(start.size()))
-                      : terminal_lines(head);
+  const std::string rule = fmt::format("[{}]", shown(finding.rule));
+  const rules::DividedMessage message =
+      rules::divided_message(joined, kFirstLineColumns - text::width_of(fmt::format("{}  {}", severity, rule)));
+  Terminal text = paint(kBoldType, position_words(finding) + ":") + " " + paint(colour_of(finding.severity), severity) +
+                  terminal_lines(fmt::format(" {} {}\n", shown(message.first_line), rule));
   if (index != nullptr) text += excerpt_text(finding, *index, paint, columns);
+  for (const std::string& more : message.rest) text += Terminal("  {}\n", terminal_lines(broken(shown(more), columns)));
   return text;
+}
+
+Terminal covered_rules_text(std::span<const std::string_view> rules, std::optional<int> columns) {
+  if (rules.empty()) return "";
+  const std::string words = "also covers, with the same fix: " + text::join({rules.begin(), rules.end()}, " and ");
+  return Terminal("  {}\n", terminal_lines(broken(words, columns)));
 }
 
 /// One line for the positions that add nothing to the message, and one for each of the others.
@@ -127,6 +133,7 @@ Terminal link_line(const std::string& name, const Paint& paint) {
                   rule->page.why.substr(begin, rule->page.why.find_first_of(" ,;\n", begin) - begin));
 }
 
+/// Counts the covered findings too, as the report and the other formats do.
 std::string summary(std::span<const rules::JoinedFinding> findings, int allowed) {
   std::string text;
   const auto add = [&](text::Severity severity, std::string_view noun, std::string_view plural) {
@@ -140,10 +147,11 @@ std::string summary(std::span<const rules::JoinedFinding> findings, int allowed)
   return allowed == 0 ? text : fmt::format("{}; {} allowed by comments", text, allowed);
 }
 
-std::vector<rules::JoinedFinding> hints_last(std::vector<rules::JoinedFinding> joined) {
-  std::stable_partition(joined.begin(), joined.end(),
-                        [](const rules::JoinedFinding& each) { return each.first().severity != text::Severity::info; });
-  return joined;
+std::vector<rules::OneCause> hints_last(std::vector<rules::OneCause> causes) {
+  std::stable_partition(causes.begin(), causes.end(), [](const rules::OneCause& each) {
+    return each.shown->first().severity != text::Severity::info;
+  });
+  return causes;
 }
 
 /// A long fix that several rules share is printed once.
@@ -177,7 +185,7 @@ struct Indices {
   }
 };
 
-Terminal text_of_joined(const std::vector<rules::JoinedFinding>& findings, const text::Sources& sources, bool colour,
+Terminal text_of_causes(const std::vector<rules::OneCause>& causes, const text::Sources& sources, bool colour,
                         std::optional<int> columns) {
   Indices indices{sources, {}};
   const Paint paint{colour};
@@ -185,7 +193,8 @@ Terminal text_of_joined(const std::vector<rules::JoinedFinding>& findings, const
   FixesTold fixes;
   std::size_t excerpts = 0;
   Terminal text;
-  for (const rules::JoinedFinding& joined : hints_last(findings)) {
+  for (const rules::OneCause& cause : hints_last(causes)) {
+    const rules::JoinedFinding& joined = *cause.shown;
     const text::Finding& first = joined.first();
     const std::vector<rules::FurtherPosition> further = rules::further_positions(joined);
     const std::size_t before = printed[first.rule];
@@ -194,11 +203,13 @@ Terminal text_of_joined(const std::vector<rules::JoinedFinding>& findings, const
     if (fitting < positions) left_out[first.rule] += positions - fitting;
     if (fitting == 0) continue;
     const bool hint = first.severity == text::Severity::info;
-    const IndexedFile* index = !hint && excerpts++ < kMostExcerpts ? indices.of(first.file) : nullptr;
+    const IndexedFile* index =
+        !hint && !first.about_layout && excerpts++ < kMostExcerpts ? indices.of(first.file) : nullptr;
     if (!text.empty()) text += "\n";
     text += first_position_text(joined, index, paint, columns);
     text += further_positions_text(std::span(further).first(fitting - 1), columns);
     text += fix_lines(fixes.words_for(rules::fix_of(joined), first.rule), first.has_lines, paint, columns);
+    text += covered_rules_text(cause.covered_rules, columns);
     if (before == 0 && !hint) text += link_line(first.rule, paint);
   }
   for (const auto& [rule, count] : left_out)
@@ -210,13 +221,15 @@ Terminal text_of_joined(const std::vector<rules::JoinedFinding>& findings, const
 
 Terminal emit_findings_text(std::span<const text::Finding> findings, const text::Sources& sources, bool colour,
                             std::optional<int> columns) {
-  return text_of_joined(rules::join_findings(findings), sources, colour, columns);
+  const std::vector<rules::JoinedFinding> joined = rules::join_findings(findings);
+  return text_of_causes(rules::causes_of(joined), sources, colour, columns);
 }
 
 Terminal emit_lint_text(std::span<const text::Finding> findings, const text::Sources& sources, bool colour,
                         std::optional<int> columns, int allowed) {
   const std::vector<rules::JoinedFinding> joined = rules::join_findings(findings);
-  const Terminal text = text_of_joined(joined, sources, colour, columns);
+  const std::vector<rules::OneCause> causes = rules::causes_of(joined);
+  const Terminal text = text_of_causes(causes, sources, colour, columns);
   return Terminal("{}{}{}\n", text, text.empty() ? Terminal() : "\n", summary(joined, allowed));
 }
 

@@ -38,10 +38,10 @@ TEST_CASE("every rule is complete and has a unique name") {
   CHECK(rules::find_rule("quorum-lost-with") == nullptr);
 }
 
-TEST_CASE("every file in a rules folder defines the rule of its name, in the group of the folder") {
+TEST_CASE("every page in a rules folder defines the rule of its name, in the group of the folder") {
   std::set<std::string> files;
   for (const auto& entry : std::filesystem::recursive_directory_iterator(repository("planner/rules/checks")))
-    if (entry.path().extension() == ".cpp")
+    if (entry.path().extension() == ".md" && entry.path().parent_path().filename() != "checks")
       files.insert(entry.path().parent_path().filename().string() + "/" + entry.path().stem().string());
   std::set<std::string> listed;
   for (const rules::Rule* rule : rules::all_rules())

@@ -138,6 +138,8 @@ model::Service with_other_keys(model::Service service, const yaml::YamlField& wr
   return service;
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
   const stackfile::DataPlaces places = data_places(in);
   const std::span<const yaml::YamlField> written = stackfile::written_services(in.stack);
@@ -169,20 +171,5 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // data_folder_not_mounted.md
-
-extern const Rule rule{
-    .name = "data-folder-not-mounted",
-    .severity = text::Severity::error,
-    .harm = model::Harm::comeback,
-    .judged = true,
-    .stops_stack = true,
-    .running = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::data_folder_not_mounted

@@ -66,6 +66,8 @@ std::string fix_for(const model::Service& service) {
   return fmt::format("{}. If its data may differ and be lost, {}", elsewhere, line);
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const Facts& facts) {
   const model::Cluster& cluster = facts.cluster;
   if (cluster.control != model::Control::decentralized) return {};
@@ -87,18 +89,5 @@ std::vector<text::Finding> check(const Facts& facts) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // data_on_each_host.md
-
-extern const Rule rule{
-    .name = "data-on-each-host",
-    .severity = text::Severity::error,
-    .harm = model::Harm::none,
-    .stops_stack = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::data_on_each_host

@@ -111,6 +111,8 @@ text::Finding stopped_already(const Facts& facts, const application::Part& part)
   return finding;
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   for (const application::Part& part : facts.application.parts) {
@@ -122,20 +124,5 @@ std::vector<text::Finding> check(const Facts& facts) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // data_quorum_lost_with_domain.md
-
-extern const Rule rule{
-    .name = "data-quorum-lost-with-domain",
-    .severity = text::Severity::error,
-    .harm = model::Harm::comeback,
-    .judged = true,
-    .in_story = true,
-    .on_all_stacks = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::data_quorum_lost_with_domain

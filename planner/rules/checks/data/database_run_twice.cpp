@@ -191,6 +191,8 @@ class EarlierWriters {
   bool has_other_stacks_ = false;
 };
 
+}  // namespace
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
   const stackfile::DataPlaces places = data_places(in);
   const std::string stack(in.stack_name), folder = text::folder_of(in.stack.file);
@@ -213,21 +215,5 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // database_run_twice.md
-
-extern const Rule rule{
-    .name = "database-run-twice",
-    .severity = text::Severity::error,
-    .harm = model::Harm::comeback,
-    .judged = true,
-    .stops_stack = true,
-    .wider = true,
-    .running = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::database_run_twice

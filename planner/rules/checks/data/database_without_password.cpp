@@ -122,6 +122,8 @@ Needed needed_by(const model::Service& service) {
   return service.replicas.value_or(1) == 0 ? Needed() : stackfile::password_variables_of(service);
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const ServiceInFile& in) {
   const Needed needed = needed_by(in.service);
   if (needed.empty()) return {};
@@ -135,7 +137,7 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 }
 
 /// The stack that is made of a dump has neither its configs nor the difference between an empty and a hidden value.
-std::vector<text::Finding> check_dump(const live::Swarm& dump) {
+std::vector<text::Finding> check(const live::Swarm& dump) {
   std::vector<text::Finding> findings;
   for (const live::RunningService& service : dump.services) {
     const Needed needed = service.listed ? Needed() : needed_by(service);
@@ -144,19 +146,5 @@ std::vector<text::Finding> check_dump(const live::Swarm& dump) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // database_without_password.md
-
-extern const Rule rule{
-    .name = "database-without-password",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::start,
-    .only_if = "you give {} a password, or every task finds an existing database",
-    .page = page,
-    .check = check,
-    .also = check_dump,
-};
 
 }  // namespace planner::rules::database_without_password

@@ -96,6 +96,8 @@ void check_long_forms(const yaml::YamlField& service, std::vector<text::Finding>
   }
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::vector<text::Finding> findings;
   for (const yaml::YamlField& service : stackfile::written_services(stack)) check_long_forms(service, findings);
@@ -104,18 +106,5 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
       add_finding(service.name, *mount.target, *mount.type, mistakes_of(mount), findings);
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // mount_contradicted.md
-
-extern const Rule rule{
-    .name = "mount-contradicted",
-    .severity = text::Severity::error,
-    .harm = model::Harm::start,
-    .refused = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::mount_contradicted

@@ -68,6 +68,8 @@ std::string reason(const model::Mount& mount) {
   return {};
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
   const model::Service& service = in.service;
@@ -85,17 +87,5 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // mount_target_unusable.md
-
-extern const Rule rule{
-    .name = "mount-target-unusable",
-    .severity = text::Severity::error,
-    .harm = model::Harm::start,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::mount_target_unusable

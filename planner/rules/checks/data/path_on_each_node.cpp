@@ -112,6 +112,8 @@ bool is_only_read(const model::Mount& mount) {
   return *mount.read_only || catalogue::lies_under(*mount.target, "/docker-entrypoint-initdb.d");
 }
 
+}  // namespace
+
 /// One finding for the paths of a service that have the same fix.
 std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
@@ -155,19 +157,5 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // path_on_each_node.md
-
-extern const Rule rule{
-    .name = "path-on-each-node",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::start,
-    .only_if = "every node has {}",
-    .wider = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::path_on_each_node

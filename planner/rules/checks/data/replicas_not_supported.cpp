@@ -62,6 +62,8 @@ std::optional<text::Finding> finding_on_sqlite(const ServiceInFile& in) {
   return finding;
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const ServiceInFile& in) {
   const model::Service& service = in.service;
   if (!has_several_tasks(in)) return {};
@@ -73,20 +75,5 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   finding->where = service.is_global() ? service.mode.where : service.replicas.where;
   return {unless_set(service.replicas.is_assumed() && finding->severity != text::Severity::info, std::move(*finding))};
 }
-
-}  // namespace
-
-extern const RulePage page;  // replicas_not_supported.md
-
-extern const Rule rule{
-    .name = "replicas-not-supported",
-    .severity = text::Severity::error,
-    .harm = model::Harm::start,
-    .stops_stack = true,
-    .wider = true,
-    .running = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::replicas_not_supported

@@ -142,6 +142,8 @@ std::vector<text::HarmfulSetting> settings_of(const model::Cluster& cluster, con
   return {setting_of(cluster, *service, crossing.sent ? "logging" : "deploy.placement.constraints")};
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   for (const Crossing& crossing : facts.crossings) {
@@ -152,19 +154,5 @@ std::vector<text::Finding> check(const Facts& facts) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // residency_crossed.md
-
-extern const Rule rule{
-    .name = "residency-crossed",
-    .severity = text::Severity::error,
-    .harm = model::Harm::none,
-    .stops_stack = true,
-    .on_all_stacks = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::residency_crossed

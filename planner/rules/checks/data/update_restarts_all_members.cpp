@@ -136,28 +136,17 @@ std::vector<text::Finding> hints_on(const UpdatedStack& stack) {
   return findings;
 }
 
-std::vector<text::Finding> check_file(const FileAndLayout& in) {
+}  // namespace
+
+std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<model::DataQuorum> quorums = quorums_of(in.stack, in.layout.quorums);
   if (quorums.empty()) return {};
   return hints_on(updated_stack(in, std::move(quorums), systems::Uses::unneeded));
 }
 
-std::vector<text::Finding> check_layout(const Facts& facts) {
+std::vector<text::Finding> check(const Facts& facts) {
   if (facts.cluster.quorums.empty()) return {};
   return hints_on(updated_stack(facts));
 }
-
-}  // namespace
-
-extern const RulePage page;  // update_restarts_all_members.md
-
-extern const Rule rule{
-    .name = "update-restarts-all-members",
-    .severity = text::Severity::info,
-    .harm = model::Harm::none,
-    .page = page,
-    .check = check_file,
-    .also = check_layout,
-};
 
 }  // namespace planner::rules::update_restarts_all_members

@@ -160,6 +160,8 @@ bool stays_on_its_nodes(const model::Service& service, const capacity::StackRoom
   return room->nodes <= (service.max_per_node == 1 ? service.count() : 1) && !room->may_grow;
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
   const stackfile::DataPlaces places = data_places(in);
@@ -176,21 +178,5 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // volume_left_behind.md
-
-extern const Rule rule{
-    .name = "volume-left-behind",
-    .severity = text::Severity::error,
-    .harm = model::Harm::comeback,
-    .judged = true,
-    .stops_stack = true,
-    .wider = true,
-    .running = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::volume_left_behind

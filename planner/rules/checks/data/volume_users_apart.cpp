@@ -101,6 +101,8 @@ text::Finding finding_of(const FileAndLayout& in, Together how, const std::vecto
   return finding;
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
   const std::vector<PassedFiles> all = find_passed_files(in.stack, data_places(in));
   std::vector<text::Finding> findings;
@@ -118,19 +120,5 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // volume_users_apart.md
-
-extern const Rule rule{
-    .name = "volume-users-apart",
-    .severity = text::Severity::error,
-    .harm = model::Harm::start,
-    .wider = true,
-    .running = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::volume_users_apart

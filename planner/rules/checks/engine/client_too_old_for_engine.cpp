@@ -90,6 +90,8 @@ std::vector<text::Finding> check_moving_tag(const ServiceInFile& in) {
        .help = fmt::format("check that this is {}, and write the release in the tag", tag->mended)}};
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const ServiceInFile& in) {
   const model::Service& service = in.service;
   if (!service.image.is_given()) return {};
@@ -111,20 +113,5 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
            .where = service.image.where,
            .help = cure}};
 }
-
-}  // namespace
-
-extern const RulePage page;  // client_too_old_for_engine.md
-
-extern const Rule rule{
-    .name = "client-too-old-for-engine",
-    .severity = text::Severity::error,
-    .harm = model::Harm::start,
-    .only_if = "your engine still accepts the old Docker API version of {}",
-    .wider = true,
-    .running = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::client_too_old_for_engine

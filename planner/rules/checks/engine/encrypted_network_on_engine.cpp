@@ -65,6 +65,8 @@ std::optional<Reason> reason_on_windows(const stackfile::StackFile& stack, const
   return std::nullopt;
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
   const std::optional<Reason> everywhere = find_reason(in.layout);
@@ -87,20 +89,5 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // encrypted_network_on_engine.md
-
-extern const Rule rule{
-    .name = "encrypted-network-on-engine",
-    .severity = text::Severity::error,
-    .harm = model::Harm::start,
-    .only_if = "the engines can carry the encrypted network {}",
-    .wider = true,
-    .running = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::encrypted_network_on_engine

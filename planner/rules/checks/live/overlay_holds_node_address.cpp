@@ -96,6 +96,8 @@ std::vector<text::Finding> of_usual_ingress(const std::vector<NodeAddress>& addr
            .bearing = {text::Bearing::Kind::none}}};
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const Facts& facts) {
   if (!facts.dump) return {};
   const live::Swarm& dump = *facts.dump;
@@ -108,20 +110,5 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (!findings.empty()) return findings;
   return dump.address_pools.empty() && dump.networks.empty() ? of_usual_ingress(addresses) : of_pools(dump, addresses);
 }
-
-}  // namespace
-
-extern const RulePage page;  // overlay_holds_node_address.md
-
-extern const Rule rule{
-    .name = "overlay-holds-node-address",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::reach,
-    .only_if = "no client of a published port has an address in {}",
-    .in_advice = true,
-    .minor_hints = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::overlay_holds_node_address

@@ -71,6 +71,8 @@ void check_values(const live::Swarm& dump, const std::string& key, std::vector<t
     }
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   if (!facts.dump || !facts.cluster.live) return findings;
@@ -81,18 +83,5 @@ std::vector<text::Finding> check(const Facts& facts) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // place_label_missing.md
-
-extern const Rule rule{
-    .name = "place-label-missing",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::none,
-    .fix_has_command = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::place_label_missing

@@ -124,6 +124,8 @@ std::optional<text::Finding> judge(const live::RunningService& service, const No
   return {};
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const Facts& facts) {
   if (!facts.dump) return {};
   const live::Swarm& dump = *facts.dump;
@@ -145,19 +147,5 @@ std::vector<text::Finding> check(const Facts& facts) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // replicas_bunched.md
-
-extern const Rule rule{
-    .name = "replicas-bunched",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::none,
-    .in_advice = true,
-    .fix_has_command = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::replicas_bunched

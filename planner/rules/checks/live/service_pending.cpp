@@ -101,6 +101,8 @@ std::optional<text::Finding> finding_of(const live::Swarm& dump, const live::Run
       fmt::format("; the others {}are starting, or keep failing", ends(service) ? "have ended, " : ""));
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const Facts& facts) {
   if (!facts.dump) return {};
   const live::Swarm& dump = *facts.dump;
@@ -139,19 +141,5 @@ std::vector<text::Finding> check(const Facts& facts) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // service_pending.md
-
-extern const Rule rule{
-    .name = "service-pending",
-    .severity = text::Severity::error,
-    .harm = model::Harm::start,
-    .only_if = "the application can do without the tasks of {} that do not run",
-    .fix_has_command = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::service_pending

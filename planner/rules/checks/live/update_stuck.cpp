@@ -99,6 +99,8 @@ text::Finding mixed_finding(const live::RunningService& service, const Progress&
       .help = "docker service inspect --pretty SERVICE shows the state of the update"};
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const live::Swarm& dump) {
   std::map<std::string_view, Progress> by_service = progress_by_service(dump);
   std::vector<text::Finding> findings;
@@ -113,17 +115,5 @@ std::vector<text::Finding> check(const live::Swarm& dump) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // update_stuck.md
-extern const Rule rule{
-    .name = "update-stuck",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::none,
-    .fix_has_command = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::update_stuck

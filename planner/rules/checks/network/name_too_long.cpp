@@ -11,6 +11,8 @@ namespace {
 constexpr std::size_t kLongestName = 253;  // RFC 1035, 2.3.4, without the length bytes
 constexpr std::size_t kLongestCommonName = 64;
 
+}  // namespace
+
 std::vector<text::Finding> check(const Facts& facts) {
   if (facts.endpoints.empty()) return {};
   const edges::Endpoint& longest = *std::ranges::max_element(
@@ -33,17 +35,5 @@ std::vector<text::Finding> check(const Facts& facts) {
              .help = "use a shorter zone, or an authority that issues certificates without a common name"}};
   return {};
 }
-
-}  // namespace
-
-extern const RulePage page;  // name_too_long.md
-
-extern const Rule rule{
-    .name = "name-too-long",
-    .severity = text::Severity::error,
-    .harm = model::Harm::none,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::name_too_long

@@ -143,6 +143,8 @@ std::vector<text::Finding> check_ports(const model::Cluster& cluster) {
   return findings;
 }
 
+}  // namespace
+
 /// The services that the plan writes are checked here, also without a Swarm. check_file has all others.
 std::vector<text::Finding> check(const Facts& facts) {
   const model::Cluster& cluster = facts.cluster;
@@ -156,23 +158,8 @@ std::vector<text::Finding> check(const Facts& facts) {
   return findings;
 }
 
-std::vector<text::Finding> check_file(const ServiceInFile& in) {
+std::vector<text::Finding> check(const ServiceInFile& in) {
   return in.stack.planned ? std::vector<text::Finding>() : check_forms(in.layout, in.service);
 }
-
-}  // namespace
-
-extern const RulePage page;  // proxy_protocol_mismatch.md
-
-extern const Rule rule{
-    .name = "proxy-protocol-mismatch",
-    .severity = text::Severity::error,
-    .harm = model::Harm::reach,
-    .only_if = "you make {} accept the PROXY protocol from the load balancers",
-    .running = true,
-    .page = page,
-    .check = check,
-    .also = check_file,
-};
 
 }  // namespace planner::rules::proxy_protocol_mismatch

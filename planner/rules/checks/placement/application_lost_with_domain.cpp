@@ -58,6 +58,8 @@ bool is_named_for_capacity(const Facts& facts, const application::PartOutcome& h
          });
 }
 
+}  // namespace
+
 /// Other rules report the managers, quorums whose members vote, and the parts that miss a goal.
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
@@ -76,20 +78,5 @@ std::vector<text::Finding> check(const Facts& facts) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // application_lost_with_domain.md
-
-extern const Rule rule{
-    .name = "application-lost-with-domain",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::comeback,
-    .judged = true,
-    .in_story = true,
-    .on_all_stacks = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::application_lost_with_domain

@@ -38,22 +38,12 @@ void check_service(const model::Service& service, std::vector<text::Finding>& fi
         "add the command and its arguments as further items");
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
   check_service(in.service, findings);
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // healthcheck_not_run.md
-
-extern const Rule rule{
-    .name = "healthcheck-not-run",
-    .severity = text::Severity::error,
-    .harm = model::Harm::start,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::healthcheck_not_run

@@ -56,6 +56,8 @@ text::Finding finding_on(const stackfile::OwnRegistry& registry, const std::vect
                       .services = names}};
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
   const stackfile::OwnRegistries registries(in.stack.services);
   std::map<std::string, std::pair<stackfile::OwnRegistry, std::vector<const model::Service*>>> by_address;
@@ -75,18 +77,5 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // image_from_own_swarm.md
-
-extern const Rule rule{
-    .name = "image-from-own-swarm",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::comeback,
-    .running = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::image_from_own_swarm

@@ -162,7 +162,9 @@ void check_written(const model::Topology& topology, const model::Service& writte
     check_spread(topology, entry, written, entry.where, pools, findings);
 }
 
-std::vector<text::Finding> check_file(const FileAndLayout& in) {
+}  // namespace
+
+std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
   if (in.judged == nullptr) return findings;
   const std::vector<LabelledPool> pools = labelled_pools(in.layout.topology);
@@ -172,7 +174,7 @@ std::vector<text::Finding> check_file(const FileAndLayout& in) {
   return findings;
 }
 
-std::vector<text::Finding> check_cluster(const Facts& facts) {
+std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   const model::Cluster& cluster = facts.cluster;
   const auto asks = [](const model::Service& service) { return !service.placeholder; };
@@ -194,20 +196,5 @@ std::vector<text::Finding> check_cluster(const Facts& facts) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // label_missing.md
-
-extern const Rule rule{
-    .name = "label-missing",
-    .severity = text::Severity::error,
-    .harm = model::Harm::start,
-    .judged = true,
-    .fix_has_command = true,
-    .page = page,
-    .check = check_cluster,
-    .also = check_file,
-};
 
 }  // namespace planner::rules::label_missing

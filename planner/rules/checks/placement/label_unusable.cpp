@@ -67,32 +67,20 @@ void check_label(const live::Node& node, const live::Label& label, std::vector<t
                                           key ? kValueWords : kKeyWords)});
 }
 
-std::vector<text::Finding> check_service(const ServiceInFile& in) {
+}  // namespace
+
+std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
   for (const model::Text& entry : in.service.constraints) check_constraint(in.service, entry, findings);
   for (const model::Text& entry : in.service.preferences) check_preference(in.service, entry, findings);
   return findings;
 }
 
-std::vector<text::Finding> check_dump(const live::Swarm& dump) {
+std::vector<text::Finding> check(const live::Swarm& dump) {
   std::vector<text::Finding> findings;
   for (const live::Node& node : dump.nodes)
     for (const live::Label& label : node.labels) check_label(node, label, findings);
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // label_unusable.md
-
-extern const Rule rule{
-    .name = "label-unusable",
-    .severity = text::Severity::error,
-    .harm = model::Harm::none,
-    .fix_has_command = true,
-    .page = page,
-    .check = check_service,
-    .also = check_dump,
-};
 
 }  // namespace planner::rules::label_unusable

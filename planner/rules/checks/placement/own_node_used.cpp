@@ -87,6 +87,8 @@ std::set<int> ports_of_mesh(const stackfile::StackFile& stack) {
   return ports;
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   const std::set<int> on_every_node = ports_of_mesh(stack);
   std::vector<text::Finding> findings;
@@ -110,18 +112,5 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // own_node_used.md
-
-extern const Rule rule{
-    .name = "own-node-used",
-    .severity = text::Severity::info,
-    .harm = model::Harm::comeback,
-    .running = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::own_node_used

@@ -82,6 +82,8 @@ std::vector<model::ServiceRole> side_roles_of(const stackfile::StackFile& stack)
   return roles;
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
   std::set<std::string> awaited;  // In a converted stack, these have the label.
   for (const model::Service& service : in.stack.services)
@@ -101,19 +103,5 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // replica_not_replaced.md
-
-extern const Rule rule{
-    .name = "replica-not-replaced",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::comeback,
-    .only_if = "no task of {} exits with code 0, which on-failure does not restart",
-    .running = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::replica_not_replaced

@@ -108,6 +108,8 @@ bool has_task(const model::Cluster& cluster, std::size_t service) {
          std::ranges::find(cluster.live->tasks, service, &model::RunningTask::service) != cluster.live->tasks.end();
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   if (facts.cluster.control != model::Control::centralized || facts.cluster.topology.nodes.empty()) return findings;
@@ -135,19 +137,5 @@ std::vector<text::Finding> check(const Facts& facts) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // service_unplaceable.md
-
-extern const Rule rule{
-    .name = "service-unplaceable",
-    .severity = text::Severity::error,
-    .harm = model::Harm::start,
-    .judged = true,
-    .fix_has_command = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::service_unplaceable

@@ -95,6 +95,8 @@ std::string fix_words(const model::Cluster& cluster, const Branches& branches, c
       model::name_in_swarm(cluster, service.name));
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const Facts& facts) {
   if (facts.cluster.control != model::Control::centralized || !facts.quorum) return {};
   const std::vector<Branches> closed = with_closed_branch(facts);
@@ -122,18 +124,5 @@ std::vector<text::Finding> check(const Facts& facts) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // spread_uneven.md
-
-extern const Rule rule{
-    .name = "spread-uneven",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::none,
-    .fix_has_command = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::spread_uneven

@@ -94,6 +94,8 @@ std::optional<text::Finding> limited_above_nodes(const ServiceInFile& in) {
       .help = "a limit of at most the CPUs of a node"};
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const ServiceInFile& in) {
   if (in.room == nullptr || !in.room->known) return {};
   std::optional<text::Finding> finding = limited_above_nodes(in);
@@ -107,20 +109,5 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   return finding ? std::vector{unless_set(any_assumed(in.service.constraints), std::move(*finding))}
                  : std::vector<text::Finding>();
 }
-
-}  // namespace
-
-extern const RulePage page;  // stack_unplaceable.md
-
-extern const Rule rule{
-    .name = "stack-unplaceable",
-    .severity = text::Severity::error,
-    .harm = model::Harm::start,
-    .judged = true,
-    .on_layout = true,
-    .wider = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::stack_unplaceable

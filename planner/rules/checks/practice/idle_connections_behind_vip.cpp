@@ -102,6 +102,8 @@ text::Finding finding_on(const model::Service& database, const std::vector<std::
                               database.name, kForgottenAfter, database.name)};
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   if (std::ranges::none_of(stack.services, uses_kernel_keepalive)) return {};
   const std::span<const yaml::YamlField> written = stackfile::written_services(stack);
@@ -128,17 +130,5 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // idle_connections_behind_vip.md
-
-extern const Rule rule{
-    .name = "idle-connections-behind-vip",
-    .severity = text::Severity::info,
-    .harm = model::Harm::none,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::idle_connections_behind_vip

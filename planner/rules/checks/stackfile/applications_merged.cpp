@@ -44,6 +44,8 @@ std::string section_for(const std::string& file) {
   return fmt::format("\n[stacks.{}]\ncompose = {}", name.empty() ? "NAME" : name, toml_text::TomlLanguage::quote(file));
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const Facts& facts) {
   const model::Cluster& cluster = facts.cluster;
   if (cluster.stacks.size() != 1 || cluster.stacks.front().files.size() < 2 || cluster.services_unread ||
@@ -71,17 +73,5 @@ std::vector<text::Finding> check(const Facts& facts) {
   }
   return {};
 }
-
-}  // namespace
-
-extern const RulePage page;  // applications_merged.md
-
-extern const Rule rule{
-    .name = "applications-merged",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::none,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::applications_merged

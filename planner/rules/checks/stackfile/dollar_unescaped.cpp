@@ -10,7 +10,6 @@
 #include "planner/base/docker/masked_yaml.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/rules/lint_fix/mend.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/services/stack_troubles.hpp"
 
@@ -145,6 +144,8 @@ void name_all_users(const stackfile::StackFile& stack, std::vector<text::Finding
       finding.bearing.services = found->second;
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::vector<text::Finding> findings =
       report_troubles(stack,
@@ -156,20 +157,5 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   if (!findings.empty()) name_all_users(stack, findings);
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // dollar_unescaped.md
-
-extern const Rule rule{
-    .name = "dollar-unescaped",
-    .severity = text::Severity::error,
-    .harm = model::Harm::start,
-    .only_if = "the dollar signs in {} do what you mean",
-    .refused = true,
-    .page = page,
-    .check = check,
-    .mend = mend_dollar,
-};
 
 }  // namespace planner::rules::dollar_unescaped

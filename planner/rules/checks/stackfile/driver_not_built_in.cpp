@@ -44,6 +44,8 @@ bool is_cluster_volume(const stackfile::StackFile& stack, const std::string& key
   });
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::vector<text::Finding> findings;
   std::set<std::string> seen;  // one line for each driver
@@ -71,18 +73,5 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
       judge(fmt::format("volumes.{}.driver", volume.key), volume.driver, volume.where, volume_drivers);
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // driver_not_built_in.md
-
-extern const Rule rule{
-    .name = "driver-not-built-in",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::start,
-    .only_if = "every node has a plugin with the name {}",
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::driver_not_built_in

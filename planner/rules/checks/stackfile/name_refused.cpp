@@ -76,6 +76,8 @@ void check_volume(const stackfile::StackObject& volume, std::vector<text::Findin
                       .help = "2 or more letters, digits, _ . and -, the first a letter or digit"});
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::vector<text::Finding> findings;
   for (const model::Service& service : stack.services) check_service(service, findings);
@@ -98,19 +100,5 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
     }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // name_refused.md
-
-extern const Rule rule{
-    .name = "name-refused",
-    .severity = text::Severity::error,
-    .harm = model::Harm::start,
-    .refused = true,
-    .on_defaults = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::name_refused

@@ -92,6 +92,8 @@ text::Finding finding_on_ports(const std::string& service, const DroppedPorts& d
           .has_lines = true};
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   if (facts.cluster.control != model::Control::centralized) return findings;  // its hosts run the compose file as it is
@@ -109,18 +111,5 @@ std::vector<text::Finding> check(const Facts& facts) {
     findings.push_back(finding_on_ports(service, dropped));
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // need_not_kept.md
-
-extern const Rule rule{
-    .name = "need-not-kept",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::start,
-
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::need_not_kept

@@ -90,6 +90,8 @@ void check_name(const Facts& facts, const std::string& absent, const std::string
        .bearing = {.clause = fmt::format("you can run {{}} without {}, which has a profile and is left out", absent)}});
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   for (const model::LeftOutService& absent : facts.cluster.compose_source.left_out) {
@@ -99,17 +101,5 @@ std::vector<text::Finding> check(const Facts& facts) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // service_left_out.md
-
-extern const Rule rule{
-    .name = "service-left-out",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::start,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::service_left_out

@@ -6,7 +6,6 @@
 
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/rules/lint_fix/mend.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/services/lost_restart.hpp"
 #include "planner/rules/services/service_constraints.hpp"
@@ -111,6 +110,8 @@ text::Finding word_for_compose_file(const stackfile::StackFile& stack, const sta
   return finding;
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::vector<text::Finding> findings =
       report_troubles(stack, {Kind::warned, Kind::deprecated, Kind::ignored, Kind::no_effect},
@@ -121,21 +122,5 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
     if (finding.bearing.kind == text::Bearing::Kind::by_severity) finding.bearing.kind = text::Bearing::Kind::none;
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // stack_key_ignored.md
-
-extern const Rule rule{
-    .name = "stack-key-ignored",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::start,
-    .only_if = "you can run {} without devices, privileged and network_mode",
-    .on_keys = true,
-    .minor_hints = true,
-    .page = page,
-    .check = check,
-    .mend = mend_ignored_key,
-};
 
 }  // namespace planner::rules::stack_key_ignored

@@ -78,6 +78,8 @@ void check_stack(const stackfile::StackFile& stack, int carried, const model::Cl
   if (alone != stack.services.end() && kUsual > carried) add_finding("default", kUsual, alone->where);
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
   if (in.judged != nullptr && in.judged->stack.mtu) check_stack(in.stack, *in.judged->stack.mtu, in.layout, findings);
@@ -85,7 +87,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
 }
 
 /// Networks that the compose files of a spec name as external: the others get the option.
-std::vector<text::Finding> check_compose(const Facts& facts) {
+std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   const std::optional<int>& carried = facts.stack.mtu;
   if (facts.cluster.control != model::Control::centralized || !carried || *carried >= kUsual) return findings;
@@ -100,22 +102,5 @@ std::vector<text::Finding> check_compose(const Facts& facts) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // network_mtu_too_large.md
-
-extern const Rule rule{
-    .name = "network-mtu-too-large",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::reach,
-    .only_if = "no packet exceeds the MTU between the nodes",
-    .on_layout = true,
-    .wider = true,
-    .on_keys = true,
-    .page = page,
-    .check = check,
-    .also = check_compose,
-};
 
 }  // namespace planner::rules::network_mtu_too_large

@@ -30,7 +30,9 @@ void check_least(const std::vector<capacity::OverlayNetwork>& networks, bool ext
   }
 }
 
-std::vector<text::Finding> check_file(const FileAndLayout& in) {
+}  // namespace
+
+std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
   if (in.swarm_judged) return findings;
   const yaml::YamlValue* networks = in.stack.root.get("networks");
@@ -58,7 +60,7 @@ void check_after(const capacity::CapacityAfter& after, const stackfile::Stack& s
   }
 }
 
-std::vector<text::Finding> check_swarm(const Facts& facts) {
+std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   if (!facts.cluster.has_layout()) {
     check_least(capacity::overlay_networks(facts.stack, facts.cluster.network), false, false, findings);
@@ -76,20 +78,5 @@ std::vector<text::Finding> check_swarm(const Facts& facts) {
   check_after(*zones->most_crowded, judged.stack, findings);
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // network_too_small.md
-
-extern const Rule rule{
-    .name = "network-too-small",
-    .severity = text::Severity::error,
-    .harm = model::Harm::start,
-    .judged = true,
-    .on_all_stacks = true,
-    .page = page,
-    .check = check_file,
-    .also = check_swarm,
-};
 
 }  // namespace planner::rules::network_too_small

@@ -167,6 +167,8 @@ std::map<std::string, std::set<std::string>> uses_of_entries(const model::Cluste
   return entries;
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const Facts& facts) {
   const model::Cluster& cluster = facts.cluster;
   const ClosedPorts dropped = closed_ports_of(facts);
@@ -191,18 +193,5 @@ std::vector<text::Finding> check(const Facts& facts) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // only_port_dropped.md
-
-extern const Rule rule{
-    .name = "only-port-dropped",
-    .severity = text::Severity::error,
-    .harm = model::Harm::reach,
-    .stops_stack = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::only_port_dropped

@@ -126,8 +126,10 @@ std::vector<text::Finding> check_running_beside(const stackfile::StackFile& stac
   return findings;
 }
 
+}  // namespace
+
 /// Ports of the running Swarm and of the earlier files.
-std::vector<text::Finding> check_files(const FileAndLayout& in) {
+std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
   const auto has_ports = [](const model::Service& service) { return !service.ports.empty(); };
   if (std::ranges::none_of(in.stack.services, has_ports)) return findings;
@@ -148,21 +150,6 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   check_dnsrr(stack, findings);
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // port_clash.md
-
-extern const Rule rule{
-    .name = "port-clash",
-    .severity = text::Severity::error,
-    .harm = model::Harm::start,
-    .refused = true,
-    .wider = true,
-    .page = page,
-    .check = check,
-    .also = check_files,
-};
 
 }  // namespace planner::rules::port_clash
 

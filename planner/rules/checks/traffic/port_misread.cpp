@@ -133,6 +133,8 @@ void check_data_ports(const model::Service& service, const std::string& name, te
   }
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
   check_service(in.written, findings);
@@ -144,7 +146,7 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   return findings;
 }
 /// The converted stacks no longer have the addresses.
-std::vector<text::Finding> check_conversions(const Facts& facts) {
+std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   const model::Cluster& cluster = facts.cluster;
   for (const model::StackSource& stack : cluster.stacks) {
@@ -174,19 +176,5 @@ std::vector<text::Finding> check_conversions(const Facts& facts) {
     if (finding.where.file > 0) finding.file = cluster.compose_source.files[at(finding.where.file)];
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // port_misread.md
-
-extern const Rule rule{
-    .name = "port-misread",
-    .severity = text::Severity::error,
-    .harm = model::Harm::none,
-    .stops_stack = true,
-    .page = page,
-    .check = check,
-    .also = check_conversions,
-};
 
 }  // namespace planner::rules::port_misread

@@ -89,6 +89,8 @@ text::Finding finding_of(const model::Service& service, const model::PortMapping
           .bearing = {other_nodes_publish ? text::Bearing::Kind::condition : text::Bearing::Kind::by_severity}};
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
   const std::vector<HostPort> all = host_ports(in.layout.network);
@@ -105,19 +107,5 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // port_taken_from_host.md
-
-extern const Rule rule{
-    .name = "port-taken-from-host",
-    .severity = text::Severity::error,
-    .harm = model::Harm::start,
-    .only_if = "the nodes do not need the port of {} themselves",
-    .running = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::port_taken_from_host

@@ -76,6 +76,8 @@ std::optional<text::Finding> behind_unpublished(const RoutedService& routed, con
                   {entry_point}}};
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
   const std::set<std::string> known = entry_points_in(in);
   if (known.empty()) return {};
@@ -103,17 +105,5 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // proxy_entry_point_unknown.md
-
-extern const Rule rule{
-    .name = "proxy-entry-point-unknown",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::reach,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::proxy_entry_point_unknown

@@ -71,6 +71,8 @@ std::string help_for(const model::Service& service, const model::Service& proxy)
                      lacks_swarm_labels || has_label(service, is_older) ? "docker" : "swarm");
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
   const model::Service* proxy = slow_proxy(in);
   std::vector<text::Finding> findings;
@@ -91,17 +93,5 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // proxy_keeps_stopped_tasks.md
-
-extern const Rule rule{
-    .name = "proxy-keeps-stopped-tasks",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::none,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::proxy_keeps_stopped_tasks

@@ -111,6 +111,8 @@ std::optional<text::Finding> on_middlewares(const model::Service& service, const
   return std::nullopt;
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
   const traefik::Setup setup = traefik_setup_of(in);
   std::vector<text::Finding> findings;
@@ -120,17 +122,5 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
         findings.push_back(std::move(*finding));
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // proxy_labels_unread.md
-
-extern const Rule rule{
-    .name = "proxy-labels-unread",
-    .severity = text::Severity::error,
-    .harm = model::Harm::reach,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::proxy_labels_unread

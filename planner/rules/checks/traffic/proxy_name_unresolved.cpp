@@ -85,6 +85,8 @@ void check_entry_points(const model::Service& proxy, TraefikDefinitions& definit
   }
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
   const traefik::Setup setup = traefik_setup_of(in);
   if (setup.major() == 1) return {};
@@ -98,17 +100,5 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
         check_entry_points(*proxy, definitions, findings);
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // proxy_name_unresolved.md
-
-extern const Rule rule{
-    .name = "proxy-name-unresolved",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::reach,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::proxy_name_unresolved

@@ -74,6 +74,8 @@ std::optional<text::Finding> finding_on(const model::Service& service, const mod
   return never_reached(service, proxy, *named);
 }
 
+}  // namespace
+
 /// Only a Traefik of the same file counts, because the keys of networks mean nothing in another.
 std::vector<text::Finding> check(const FileAndLayout& in) {
   const std::vector<const model::Service*> proxies = traefiks_in({&in.stack, 1});
@@ -93,17 +95,5 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // proxy_network_missing.md
-
-extern const Rule rule{
-    .name = "proxy-network-missing",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::reach,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::proxy_network_missing

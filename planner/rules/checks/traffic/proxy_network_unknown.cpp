@@ -61,6 +61,8 @@ void check_label(const ServiceInFile& in, const model::Service& service, const m
                    : "set the label to the full name of one of the service's networks, as docker network ls shows it"});
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
   constexpr std::size_t most_networks = 1000;  // each label is held against each; nobody has more
@@ -72,18 +74,5 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
     check_label(in, service, label, findings);
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // proxy_network_unknown.md
-
-extern const Rule rule{
-    .name = "proxy-network-unknown",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::reach,
-    .only_if = "Traefik picks a network that reaches {}",
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::proxy_network_unknown

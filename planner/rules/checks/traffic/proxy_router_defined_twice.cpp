@@ -48,6 +48,8 @@ std::map<std::string, Definitions> definitions_in(const std::vector<RoutedServic
   return by_name;
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
   const traefik::Setup setup = traefik_setup_of(in);
   if (setup.count > 1) return {};  // Each Traefik may read different services.
@@ -67,17 +69,5 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // proxy_router_defined_twice.md
-
-extern const Rule rule{
-    .name = "proxy-router-defined-twice",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::reach,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::proxy_router_defined_twice

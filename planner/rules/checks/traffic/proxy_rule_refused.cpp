@@ -111,6 +111,8 @@ std::optional<RouterFault> fault_of(const traefik::Object& router, const traefik
   return fault ? fault : name_without_tls(router);
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
   const traefik::Setup setup = traefik_setup_of(in);
   std::vector<text::Finding> findings;
@@ -122,17 +124,5 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // proxy_rule_refused.md
-
-extern const Rule rule{
-    .name = "proxy-rule-refused",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::reach,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::proxy_rule_refused

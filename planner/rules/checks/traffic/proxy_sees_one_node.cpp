@@ -152,24 +152,13 @@ void add_findings_behind(const ContainerProxy& kind, const FileAndLayout& in, st
       findings.push_back(std::move(*finding));
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
   if (in.layout.topology.nodes.size() == 1) return {};
   std::vector<text::Finding> findings = behind_traefik(in);
   for (const ContainerProxy& kind : container_proxies()) add_findings_behind(kind, in, findings);
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // proxy_sees_one_node.md
-
-extern const Rule rule{
-    .name = "proxy-sees-one-node",
-    .severity = text::Severity::warning,
-    .harm = model::Harm::reach,
-    .only_if = "no client has to reach {} through Traefik",
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::proxy_sees_one_node

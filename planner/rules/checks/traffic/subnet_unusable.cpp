@@ -100,6 +100,8 @@ void check_ingress(const Subnet& subnet, const FileAndLayout& in, std::vector<te
        .help = "another range that no host uses, or leave ipam out"});
 }
 
+}  // namespace
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
   std::vector<Subnet> known;
@@ -130,20 +132,5 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   }
   return findings;
 }
-
-}  // namespace
-
-extern const RulePage page;  // subnet_unusable.md
-
-extern const Rule rule{
-    .name = "subnet-unusable",
-    .severity = text::Severity::error,
-    .harm = model::Harm::start,
-    .only_if = "the Swarm accepts the subnet of the network {}",
-    .wider = true,
-    .on_defaults = true,
-    .page = page,
-    .check = check,
-};
 
 }  // namespace planner::rules::subnet_unusable

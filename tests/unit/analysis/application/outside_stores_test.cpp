@@ -209,7 +209,8 @@ TEST_CASE("with a manual failover the database stops with its first place") {
   const std::string spec = kTwoZones + kManual;
   CHECK(after(spec, "fra.b")["state"] == "stops");
   CHECK(after(spec, "fra.a")["state"] == "works");
-  CHECK(has(told({"lint", "-"}, spec), "losing fra.b stops the database: its primary is there"));
+  CHECK(has(told({"lint", "-"}, spec), "losing fra.b stops the database [application-goal-missed]"));
+  CHECK(has(told({"lint", "-"}, spec), "its primary is there, and no standby takes over by itself"));
   CHECK(has(told({"report", "--details", "-"}, spec), "set `failover = \"automatic\"`"));
 }
 

@@ -32,12 +32,39 @@ TEST_CASE("the last line has the counts, or reports no findings") {
   CHECK(findings::emit_lint_text({}, {}, false).text() == "no findings\n");
 }
 
+TEST_CASE("findings with one cause and one fix are printed as one, which names the other rules") {
+  std::vector<text::Finding> all{{"even", text::Severity::warning, "twelve", "a.toml", {}, "", "run seven"},
+                                 {"lost", text::Severity::warning, "us has half", "a.toml", {2, 1, 2}, "", "run seven"},
+                                 {"sites", text::Severity::info, "two sites", "a.toml", {}, "", "run seven"}};
+  all[0].about_layout = all[2].about_layout = true;
+  const text::Sources sources{{"a.toml", "# a\nus\n"}};
+  CHECK(findings::emit_lint_text(all, sources, false).text() ==
+        "a.toml:2:1: warning: us has half [lost]\n  us\n  ^~\n  fix: run seven\n"
+        "  also covers, with the same fix: even and sites\n\n2 warnings, 1 info\n");
+  // An error is never hidden behind a warning, and a finding about the layout underlines nothing.
+  all[0].severity = text::Severity::error;
+  CHECK(findings::emit_lint_text(all, sources, false)
+            .text()
+            .starts_with("a.toml:1:1: error: twelve [even]\n  fix: run seven\n  also covers, with the same fix: "
+                         "sites\n\na.toml:2:1"));
+}
+
+TEST_CASE("the consequence of a long message follows its first line, which is never wrapped") {
+  const std::string fact = "services.web mounts " + std::string(80, 'a');
+  text::Finding one = finding({});
+  one.message = {fact, "Swarm may start it on a node that lacks this path, and then rejects the task"};
+  CHECK(findings::emit_findings_text(std::vector{one}, {}, false, 60).text() ==
+        "a.toml:1:1: error: " + fact +
+            " [unknown-key]\n"
+            "  Swarm may start it on a node that lacks this path, and\n  then rejects the task\n  fix: write name\n");
+}
+
 TEST_CASE("a long fix that several rules share is printed once") {
   const auto printed = [](const std::vector<std::pair<std::string, std::string>>& fixes) {
     std::vector<text::Finding> all;
     all.reserve(fixes.size());
     for (const auto& [rule, fix] : fixes)
-      all.push_back({rule, text::Severity::warning, "wrong", "a.toml", {}, "", fix});
+      all.push_back({rule, text::Severity::warning, "wrong", "a.toml", {static_cast<int>(all.size()) + 1}, "", fix});
     return findings::emit_findings_text(all, {}, false).text();
   };
   const std::string fix(101, 'x');
