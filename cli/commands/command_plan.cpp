@@ -19,6 +19,7 @@
 #include "planner/commands/replan/committed_plan.hpp"
 #include "planner/commands/replan/plan_difference.hpp"
 #include "planner/output/report/story/story.hpp"
+#include "planner/rules/rule.hpp"
 
 namespace cli {
 namespace {
@@ -153,7 +154,7 @@ std::optional<bool> check_by_record(const PlanArguments& arguments, const std::s
 Message unknown_words(const planner::pipeline::Planned& planned, const PlanDifference& difference) {
   Message words;
   for (const planner::text::Finding& finding : planned.findings)
-    if (finding.rule == "env-variable-unset") words += Message("note: {}.\n", std::string(finding.message));
+    if (planner::rules::id_of(finding) == planner::rules::RuleId::env_variable_unset) words += Message("note: {}.\n", std::string(finding.message));
   if (!difference.not_compared.empty())
     words += Message("Not compared with the last plan, whose folder lacks the files for that: {}.\n",
                      planner::text::enumerate(difference.not_compared));
@@ -231,7 +232,7 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
   Message notes = dropped_words(written, arguments.directory);
   notes += unknown_words(planned, difference);
   for (const planner::text::Finding& finding : planned.findings)
-    if (finding.rule == "only-port-dropped")
+    if (planner::rules::id_of(finding) == planner::rules::RuleId::only_port_dropped)
       notes += Message("{}. To fix that, {}\n", std::string(finding.message), Lines{finding.help});
   notes += password_words(written, planned.artifacts, arguments.directory);
   if ((!difference.text.empty() || written.changed.empty()) &&

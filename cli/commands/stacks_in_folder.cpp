@@ -20,6 +20,7 @@
 #include "planner/commands/pipeline/plan.hpp"
 #include "planner/commands/pipeline/start_project.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
+#include "planner/rules/rule.hpp"
 
 namespace cli {
 namespace {
@@ -270,7 +271,7 @@ std::string replace_folder_by_stacks(ReportArguments& arguments, Streams& stream
 }
 
 void tell_of_merged_applications(const std::vector<planner::text::Finding>& findings, Streams& streams) {
-  const auto merged = std::ranges::find(findings, "applications-merged", &planner::text::Finding::rule);
+  const auto merged = std::ranges::find(findings, planner::rules::RuleId::applications_merged, planner::rules::id_of);
   if (merged == findings.end()) return;
   streams.out.flush();
   tell(streams, "note: {}\n  fix: {}\n", merged->message, Lines{merged->help});

@@ -1,6 +1,6 @@
 # Turns the Markdown pages of the rules into constants of the type Rule (rule.hpp), and lists them.
 #
-#   cmake -DPAGES=FILE;FILE… -DGROUPS=FOLDER|TITLE;… -DOUTPUT=FILE -P embed_pages.cmake
+#   cmake -DPAGES=FILE;FILE… -DGROUPS=FOLDER|TITLE;… -DOUTPUT=FILE [-DCHECK_IDS=ON] -P embed_pages.cmake
 #
 # A page has the parts of planner/rules/checks/new_rule.md.in, in that order. The lines of a paragraph are joined, an example is taken as it
 # is, and a comment on a line of its own before an example is skipped. Anything else stops the build.
@@ -150,6 +150,9 @@ function(embed page out)
   set(list "${CMAKE_MATCH_2}")
   literal("${CMAKE_MATCH_1}" summary)
   fields("${list}" statements declarations)
+  if(space IN_LIST RULE_IDS)
+    string(APPEND statements "  rule.id = RuleId::${space};\n")
+  endif()
   prose(Why "${why}" why)
   examples(Bad "${bad}" bad)
   examples(Good "${good}" good)
@@ -172,6 +175,10 @@ endfunction()
 
 file(READ "${CMAKE_CURRENT_LIST_DIR}/../rules/checks/by_hand.md" BY_HAND)
 file(READ "${CMAKE_CURRENT_LIST_DIR}/../rules/rule.hpp" RULE_HEADER)
+file(STRINGS "${CMAKE_CURRENT_LIST_DIR}/../base/model/rule_id.hpp" RULE_IDS REGEX "^  [a-z_]+,$")
+list(TRANSFORM RULE_IDS REPLACE "[ ,]" "")
+list(REMOVE_ITEM RULE_IDS other)
+set(ids_without_page ${RULE_IDS})
 set(definitions "")
 set(pointers "")
 set(rows "")
@@ -186,6 +193,7 @@ foreach(group IN LISTS GROUPS)
   foreach(page IN LISTS pages)
     embed("${page}" definition)
     get_filename_component(space "${page}" NAME_WE)
+    list(REMOVE_ITEM ids_without_page ${space})
     string(APPEND definitions "${definition}")
     string(APPEND pointers "    &${space}::kRule,\n")
   endforeach()
@@ -196,6 +204,9 @@ endforeach()
 foreach(page IN LISTS PAGES)
   refuse("its folder is not in RULE_GROUPS of planner/cmake/rule_registry.cmake")
 endforeach()
+if(ids_without_page AND CHECK_IDS)
+  message(FATAL_ERROR "planner/base/model/rule_id.hpp: there is no rule for ${ids_without_page}")
+endif()
 
 file(WRITE "${OUTPUT}" "// Written by planner/cmake/embed_pages.cmake from planner/rules/checks/*/*.md.
 #include <array>

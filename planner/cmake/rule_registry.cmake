@@ -20,8 +20,9 @@ file(GLOB RULE_FILES CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_SOUR
 file(GLOB pages CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/planner/rules/checks/*/*.md)
 add_custom_command(OUTPUT ${CMAKE_BINARY_DIR}/rule_pages.cpp
   COMMAND ${CMAKE_COMMAND} "-DPAGES=${pages}" "-DGROUPS=${RULE_GROUPS}" -DOUTPUT=${CMAKE_BINARY_DIR}/rule_pages.cpp
-    -P ${CMAKE_CURRENT_LIST_DIR}/embed_pages.cmake
-  DEPENDS ${pages} planner/rules/checks/by_hand.md planner/rules/rule.hpp ${CMAKE_CURRENT_LIST_DIR}/embed_pages.cmake
+    -DCHECK_IDS=ON -P ${CMAKE_CURRENT_LIST_DIR}/embed_pages.cmake
+  DEPENDS ${pages} planner/rules/checks/by_hand.md planner/rules/rule.hpp planner/base/model/rule_id.hpp
+    ${CMAKE_CURRENT_LIST_DIR}/embed_pages.cmake
   WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
   COMMENT "Embedding the pages of the rules"
   VERBATIM)

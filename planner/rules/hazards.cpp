@@ -25,6 +25,8 @@ model::Condition condition_of(const Rule& rule, const text::Finding& finding, co
 /// A finding that harms no particular service becomes a condition of the whole verdict.
 model::Hazard hazard_of(const Rule& rule, const text::Finding& finding, const std::string& service) {
   model::Hazard hazard{finding.rule, service, rule.harm, finding.bearing.kind};
+  hazard.rule_id = rule.id;
+  hazard.on_route = rule.on_route;
   if (hazard.kind == BearingKind::by_severity)
     hazard.kind = finding.severity == text::Severity::error ? BearingKind::certain : BearingKind::condition;
   if (service.empty()) hazard.kind = BearingKind::condition;
@@ -38,11 +40,12 @@ model::Hazard hazard_of(const Rule& rule, const text::Finding& finding, const st
 
 /// A refused file only adds a condition to the verdict on the intended stack, because nothing runs until it is fixed.
 /// A finding with a certain harm stops its services too.
-model::Hazard refusal_of(const text::Finding& finding) {
+model::Hazard refusal_of(const Rule& rule, const text::Finding& finding) {
   return {.rule = finding.rule,
           .service = "",
           .harm = model::Harm::start,
-          .condition = {"deploy-refused", "you fix what `docker stack deploy` refuses ({})", {finding.rule}}};
+          .condition = {"deploy-refused", "you fix what `docker stack deploy` refuses ({})", {finding.rule}},
+          .rule_id = rule.id};
 }
 
 }  // namespace
@@ -64,7 +67,7 @@ std::vector<model::Hazard> hazards_of(std::span<const text::Finding> findings,
   for (const text::Finding& finding : findings) {
     const Rule& rule = *find_rule(finding.rule);
     const bool refused = rule.refused && finding.severity == text::Severity::error;
-    if (refused) hazards.push_back(refusal_of(finding));
+    if (refused) hazards.push_back(refusal_of(rule, finding));
     if ((refused && finding.bearing.kind != BearingKind::certain) || finding.bearing.kind == BearingKind::none)
       continue;
     const std::vector<std::string>& named = finding.bearing.services;

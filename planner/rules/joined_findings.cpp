@@ -63,7 +63,7 @@ FindingPosition position_of(const text::Finding& finding) {
 using JoinKind = std::tuple<std::string_view, text::Severity, AroundName, FindingPosition>;
 
 /// The findings of this rule are about the keys of one restart policy, and a user fixes them in one edit.
-bool is_one_for_file(const text::Finding& finding) { return finding.rule == "replica-not-replaced"; }
+bool is_one_for_file(const text::Finding& finding) { return id_of(finding) == RuleId::replica_not_replaced; }
 
 /// A fix with a command or with lines stays as it is, so that it can be copied. A fix that is `shared` by several
 /// findings does not name a place.

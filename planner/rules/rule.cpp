@@ -16,6 +16,13 @@ const Rule* find_rule(std::string_view name) {
   return found == kByName.end() ? nullptr : found->second;
 }
 
+RuleId id_of(const text::Finding& finding) {
+  const Rule* rule = find_rule(finding.rule);
+  return rule == nullptr ? RuleId::other : rule->id;
+}
+
+std::string_view rule_name(RuleId id) { return (*std::ranges::find(all_rules(), id, &Rule::id))->name; }
+
 const RuleGroup& group_of(const Rule& rule) {
   return *std::ranges::find_if(rule_groups(), [&](const RuleGroup& group) {
     return std::ranges::find(group.rules, &rule) != group.rules.end();

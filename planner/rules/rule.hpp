@@ -18,6 +18,8 @@
 
 namespace planner::rules {
 
+using model::RuleId;
+
 /// A service of a stack file.
 struct ServiceInFile {
   const stackfile::StackFile& stack;
@@ -114,6 +116,7 @@ struct RulePage {
 /// the fields: `reads` names the arguments of its functions `check`, and `flags` the fields that are true.
 struct Rule {
   std::string_view name;       // the bad thing: "quorum-lost-with-domain"
+  RuleId id = RuleId::other;
   text::Severity severity = text::Severity::error;  // the highest possible one; each Finding has its own
   model::Harm harm = model::Harm::unstated;  // what its finding can do to a service: see hazards.hpp
   std::string_view only_if = {};  // the condition of a verdict, if the harm is not certain; {} stands for the services
@@ -128,11 +131,14 @@ struct Rule {
   bool on_all_stacks = false;  // its check of Facts also covers the stacks that are deployed as written
   bool wider = false;          // finds more in a stack file if a layout or other files are given with it
   bool running = false;        // a rule on stack files that also judges the services of a dump
-  bool voids_dump = false;     // after a finding no other verdict on the dump holds, so it runs first
   bool on_defaults = false;    // skips values with a variable, so default-unusable runs it on their defaults
   bool on_keys = false;  // it is about the keys of a file as they are written, not about the services that they give
   bool minor_hints = false;    // few users act on its hints, so lint lists them only on request
   bool fix_has_command = false;  // so the fixes for several places are not joined, and each can be copied
+  bool advises_move = false;     // Its fix may move tasks, as do those of the group "placement".
+  bool at_service_name = false;  // In a stack file, its findings are at the name of a service, and not at its replicas.
+  bool converted_away = false;   // The conversion of a Compose file removes the mistake.
+  bool on_route = false;         // It finds a broken route of a reverse proxy, which clients outside the Swarm need.
   RulePage page = {};
   Check check = {};
   Check also = {};                        // for a rule on two kinds of input
@@ -153,6 +159,12 @@ std::span<const RuleGroup> rule_groups();
 
 /// Also takes the name of a rule that another has replaced. Returns null for an unknown name.
 const Rule* find_rule(std::string_view name);
+
+/// Returns RuleId::other also for an error of form, which has no rule.
+RuleId id_of(const text::Finding& finding);
+
+/// Returns the name of a rule that has an id.
+std::string_view rule_name(RuleId id);
 
 /// The group of the rule, named after its folder.
 const RuleGroup& group_of(const Rule& rule);

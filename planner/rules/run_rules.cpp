@@ -174,10 +174,10 @@ std::vector<UnusedAllowance> unused_allowances(std::string_view file, std::span<
   return unused;
 }
 
-bool is_allowed_anywhere(const Facts& facts, std::string_view rule, std::span<const text::Allowance> more) {
+bool is_allowed_anywhere(const Facts& facts, RuleId id, std::span<const text::Allowance> more) {
   const auto has_comment = [&](std::span<const text::Allowance> comments) {
     return std::ranges::any_of(comments, [&](const text::Allowance& each) {
-      return each.rule == rule && text::is_in_force(each, facts.cluster.today);
+      return each.rule == rule_name(id) && text::is_in_force(each, facts.cluster.today);
     });
   };
   return has_comment(facts.cluster.allowances) || has_comment(more) ||

@@ -40,7 +40,7 @@ bool needs_all_stacks(const Rule& rule);
 bool needs_only_files(const Rule& rule);
 
 /// Returns true for the rules whose findings, such as a lost quorum, make any other analysis of a dump meaningless.
-inline bool voids_dump(const Rule& rule) { return rule.voids_dump; }
+inline bool voids_dump(const Rule& rule) { return rule.id == RuleId::several_swarms || rule.id == RuleId::quorum_lost; }
 
 /// Runs the rules that `filter` accepts, in the order of all_rules(). Returns all findings, including those that a
 /// comment allows. Rules only read their inputs, so several threads may call this function at once.
@@ -67,7 +67,7 @@ std::vector<UnusedAllowance> unused_allowances(std::string_view file, std::span<
 
 /// Returns true if a comment on any line of the spec, of its files, or in `more` allows the rule. That is for a finding
 /// that has no line, because only the machines show it.
-bool is_allowed_anywhere(const Facts& facts, std::string_view rule, std::span<const text::Allowance> more = {});
+bool is_allowed_anywhere(const Facts& facts, RuleId id, std::span<const text::Allowance> more = {});
 
 /// Checked separates the findings to report from the silenced ones.
 struct Checked {

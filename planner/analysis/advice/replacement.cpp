@@ -55,13 +55,10 @@ std::string weakness_of_proxy(const EvaluatedCluster& evaluated, const applicati
   const auto is_fixed = [&](const model::Hazard& each) {
     return fixed_by_proxy_recipe(evaluated.cluster, replacement, each);
   };
-  const auto has_rule = [&](std::string_view rule) {
-    return std::ranges::any_of(evaluated.cluster.hazards, [&](const auto& each) { return each.rule == rule; });
-  };
   const bool stops = !part.fatal.nodes.empty() && !part.hindered();
-  if (has_rule("proxy-sees-one-node")) return "sees only the containers of its own node";
+  if (std::ranges::count(evaluated.cluster.hazards, model::RuleId::proxy_sees_one_node, &model::Hazard::rule_id) > 0) return "sees only the containers of its own node";
   const auto is_unpinned = [&](const model::Hazard& each) {
-    return each.rule == "docker-socket-unpinned" && each.service == part.id;
+    return each.rule_id == model::RuleId::docker_socket_unpinned && each.service == part.id;
   };
   if (std::ranges::any_of(evaluated.cluster.hazards, is_unpinned) &&
       std::ranges::any_of(evaluated.cluster.hazards, is_fixed))
@@ -156,9 +153,9 @@ std::optional<Replacement> replacement_of_proxy(const EvaluatedCluster& evaluate
 }
 
 bool fixed_by_proxy_recipe(const model::Cluster& cluster, const Replacement& proxy, const model::Hazard& hazard) {
-  if (hazard.rule == "proxy-sees-one-node") return true;
+  if (hazard.rule_id == model::RuleId::proxy_sees_one_node) return true;
   return hazard.service == cluster.services[proxy.service].name &&
-         (hazard.rule == "docker-socket-unpinned" || hazard.rule == "client-too-old-for-engine");
+         (hazard.rule_id == model::RuleId::docker_socket_unpinned || hazard.rule_id == model::RuleId::client_too_old_for_engine);
 }
 
 }  // namespace planner::advice

@@ -58,8 +58,7 @@ HazardsByService hazards_by_service(const model::Cluster& cluster) {
   for (model::Hazard hazard : cluster.hazards) {
     const bool decides = hazard.kind != text::Bearing::Kind::condition;
     if (decides && hazard.harm == model::Harm::comeback && disposable.contains(hazard.service)) continue;
-    const bool breaks_public_route =
-        hazard.rule == kUnansweredRule || (hazard.rule.starts_with("proxy-") && routed.contains(hazard.service));
+    const bool breaks_public_route = hazard.at_balancer || (hazard.on_route && routed.contains(hazard.service));
     if (decides && hazard.harm == model::Harm::reach && inside.contains(hazard.service) && !breaks_public_route) {
       hazard.kind = text::Bearing::Kind::condition;
       hazard.condition = {hazard.rule, "no client outside the Swarm has to reach {}", {hazard.service}};

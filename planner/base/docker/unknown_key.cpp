@@ -61,9 +61,7 @@ std::string other_place(const KeyPlace& place, std::string_view key) {
   return {};
 }
 
-constexpr std::string_view kQuestion = "did you mean ";
-
-std::string near_name(std::string_view pattern, std::string_view key) {
+std::string_view near_name(std::string_view pattern, std::string_view key) {
   const std::string prefix = pattern.empty() ? "" : std::string(pattern) + ".";
   std::vector<std::string_view> names;
   for (const std::span<const ComposeKey> table : compose_keys())
@@ -72,23 +70,15 @@ std::string near_name(std::string_view pattern, std::string_view key) {
       const std::string_view name = known.path.substr(prefix.size());
       if (name.find_first_of(".*[") == std::string_view::npos) names.push_back(name);
     }
-  const std::string_view near = text::nearest(key, names);
-  return near.empty() ? std::string() : fmt::format("{}{}?", kQuestion, near);
+  return text::nearest(key, names);
 }
 
 }  // namespace
 
-std::string cure_of_unknown_key(const KeyPlace& place, std::string_view key, const yaml::YamlValue& value) {
-  for (std::string cure : {indented_too_far(place, key, value), other_place(place, key), near_name(place.pattern, key)})
+text::Statement cure_of_unknown_key(const KeyPlace& place, std::string_view key, const yaml::YamlValue& value) {
+  for (std::string cure : {indented_too_far(place, key, value), other_place(place, key)})
     if (!cure.empty()) return cure;
-  return {};
-}
-
-std::string_view name_meant(std::string_view cure) {
-  if (!cure.starts_with(kQuestion) || !cure.ends_with('?')) return {};
-  cure.remove_prefix(kQuestion.size());
-  cure.remove_suffix(1);
-  return cure;
+  return text::Statement().with_guess(near_name(place.pattern, key));
 }
 
 }  // namespace planner::docker

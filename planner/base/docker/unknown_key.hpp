@@ -3,6 +3,7 @@
 #include <string>
 #include <string_view>
 
+#include "planner/base/text/statement.hpp"
 #include "planner/base/yaml/yaml_value.hpp"
 
 namespace planner::docker {
@@ -14,9 +15,6 @@ struct KeyPlace {
 };
 
 /// "move it to services.shop", "did you mean replicas?"; empty if nothing is near.
-std::string cure_of_unknown_key(const KeyPlace& place, std::string_view key, const yaml::YamlValue& value);
-
-/// The name in "did you mean replicas?"; empty for other cures.
-std::string_view name_meant(std::string_view cure);
+text::Statement cure_of_unknown_key(const KeyPlace& place, std::string_view key, const yaml::YamlValue& value);
 
 }  // namespace planner::docker

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "planner/base/model/rule_id.hpp"
 #include "planner/base/text/finding.hpp"
 
 namespace planner::model {
@@ -66,6 +67,9 @@ struct Hazard {
   std::string why = {};
   /// This advice says how to remove the hazard. It is empty if the finding is only a hint.
   std::string fix = {};
+  RuleId rule_id = RuleId::other;
+  /// The hazard is on the way of clients from outside the Swarm: at a load balancer, or in a route of a reverse proxy.
+  bool at_balancer = false, on_route = false;
 };
 
 }  // namespace planner::model

@@ -80,6 +80,7 @@ struct Finding {
   bool for_compose_too = false;  // It is also a mistake for docker compose, although its rule is about Swarm.
   bool guessed = false;  // It is about files that may not be deployed together, so by default it fails no check.
   std::vector<HarmfulSetting> settings{};  // Every finding that stops a stack has some.
+  bool has_general_fix = false;            // The fix only says where to look, so a closer guess may replace it.
   bool about_layout = false;               // It is about the layout as a whole, so the line at `where` is not wrong.
 };
 

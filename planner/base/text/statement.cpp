@@ -23,6 +23,15 @@ Statement Statement::after(std::string_view words) const {
   return longer;
 }
 
+Statement Statement::with_guess(std::string_view name) const {
+  if (name.empty()) return *this;
+  Statement asked = *this;
+  asked.guess_ = name;
+  asked.guess_at_ = size();
+  asked.append(empty() ? "" : "; ").append("did you mean ").append(name).append("?");
+  return asked;
+}
+
 Statement service_that(std::string_view key, const Statement& predicate) {
   Statement whole = predicate.after("services." + std::string(key) + " ");
   whole.subject_size_ = whole.size() - predicate.size();

@@ -26,6 +26,12 @@ class Statement : public std::string {
   std::string without_subject() const;
   /// Returns a copy whose head begins with `words`.
   Statement after(std::string_view words) const;
+  /// Returns a copy that ends with "did you mean NAME?". With an empty name, it returns the same text.
+  Statement with_guess(std::string_view name) const;
+  /// Returns the name that with_guess has added, or an empty string.
+  std::string_view guess() const { return guess_; }
+  /// Returns the text before that question.
+  std::string without_guess() const { return substr(0, guess_at_); }
 
  private:
   using std::string::erase, std::string::insert, std::string::replace;  // They would move the parts.
@@ -35,6 +41,8 @@ class Statement : public std::string {
   std::size_t head_size_ = npos;
   std::size_t subject_size_ = 0;
   const char* pronoun_ = "";
+  std::string guess_;
+  std::size_t guess_at_ = npos;
 };
 
 /// Returns "services.web has no image" for "web" and "has no image".

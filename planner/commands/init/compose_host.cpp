@@ -14,6 +14,7 @@
 #include "planner/edits/file_edits/mount_index.hpp"
 #include "planner/input/layout/place_names.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
+#include "planner/rules/rule.hpp"
 
 namespace planner::init {
 namespace {
@@ -141,7 +142,7 @@ std::vector<std::string> steps_to_keep_host_names(const ComposeHost& host, const
                                                   std::span<const text::Finding> findings) {
   std::vector<std::string> lines;
   for (const text::Finding& finding : findings) {
-    if (finding.rule != "rabbitmq-name-changes") continue;
+    if (rules::id_of(finding) != rules::RuleId::rabbitmq_name_changes) continue;
     lines.push_back(
         fmt::format("{} keeps its queues and users under the host name of its container. To keep them, run this on {} "
                     "before docker "

@@ -25,6 +25,7 @@
 #include "planner/input/live/import_spec.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
 #include "planner/output/reference/starter_spec.hpp"
+#include "planner/rules/rule.hpp"
 
 namespace planner::init {
 namespace {
@@ -368,7 +369,7 @@ class SpecWriter {
     for (const text::Finding& stop : stops)
       spec_.notes.push_back(fmt::format("  {}:{}: {}", stop.file, stop.where.line, stop.message));
     for (const text::Finding& each : assessed.report->findings) {
-      if (each.rule != "only-port-dropped") continue;
+      if (rules::id_of(each) != rules::RuleId::only_port_dropped) continue;
       const std::size_t end = each.help.find('\n');
       spec_.notes.push_back(fmt::format("{}. To fix that, {}", each.message, each.help.substr(0, end)));
       spec_.notes.push_back("  " + each.help.substr(end + 1));

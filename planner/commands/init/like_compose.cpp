@@ -8,6 +8,7 @@
 #include "planner/base/toml_text/print_toml.hpp"
 #include "planner/input/stackfile/own_names.hpp"
 #include "planner/input/stackfile/update_policy.hpp"
+#include "planner/rules/rule.hpp"
 
 namespace planner::init {
 namespace {
@@ -48,7 +49,7 @@ void add_host_names(const rules::Facts& facts, std::span<const text::Finding> fi
   for (const model::Service& service : facts.cluster.services) {
     if (service.is_global() || service.count() != 1 || !service.stack.empty()) continue;
     const bool names_data = std::ranges::any_of(findings, [&](const text::Finding& each) {
-      return each.rule == "rabbitmq-name-changes" && each.place == service.name;
+      return rules::id_of(each) == rules::RuleId::rabbitmq_name_changes && each.place == service.name;
     });
     const std::string own =
         stackfile::unresolved_own_name(service, service.other_keys, stackfile::hosts_in_settings(service, shared));

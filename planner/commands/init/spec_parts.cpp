@@ -7,7 +7,6 @@
 #include <tuple>
 
 #include "planner/base/text/visible_text.hpp"
-#include "planner/base/text/word_list.hpp"
 #include "planner/base/toml_text/print_toml.hpp"
 #include "planner/input/layout/format_spec.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
@@ -47,7 +46,9 @@ std::vector<text::Finding> flaws_of(const SpecParts& parts, SpecJudge& judge) {
   std::erase_if(findings, [](const text::Finding& each) {
     const rules::Rule* rule = rules::find_rule(each.rule);
     const bool may_not_start = rule != nullptr && rule->harm == model::Harm::start;
-    return text::is_listed(each.rule, " image-missing network-too-small volume-left-behind ") ||
+    using enum rules::RuleId;
+    const rules::RuleId id = rules::id_of(each);
+    return id == image_missing || id == network_too_small || id == volume_left_behind ||
            each.severity < (may_not_start ? text::Severity::warning : text::Severity::error);
   });
   return findings;
@@ -55,7 +56,7 @@ std::vector<text::Finding> flaws_of(const SpecParts& parts, SpecJudge& judge) {
 
 /// A service without a node weighs most, because it hides its other flaws. An error weighs more than any warnings.
 std::tuple<std::ptrdiff_t, std::ptrdiff_t, std::size_t> weight_of(const std::vector<text::Finding>& flaws) {
-  return {std::ranges::count(flaws, "service-unplaceable", &text::Finding::rule),
+  return {std::ranges::count(flaws, rules::RuleId::service_unplaceable, rules::id_of),
           std::ranges::count(flaws, text::Severity::error, &text::Finding::severity), flaws.size()};
 }
 
@@ -72,9 +73,9 @@ bool add_unwritten_needs(const std::vector<text::Finding>& flaws, std::vector<mo
   for (const text::Finding& flaw : flaws) {
     const auto service = std::ranges::find(services, flaw.place, &model::Service::name);
     if (service == services.end()) continue;
-    if (flaw.rule == "swarm-asked-on-worker")
+    if (rules::id_of(flaw) == rules::RuleId::swarm_asked_on_worker)
       service->constraints.push_back({"node.role == manager", service->where});
-    else if (flaw.rule == "start-first-deadlock")
+    else if (rules::id_of(flaw) == rules::RuleId::start_first_deadlock)
       service->replicas = model::bounded(service->count() + 1LL);
     else
       continue;

@@ -69,12 +69,12 @@ bool is_for_one_of_its_services(std::string_view line, const text::Finding& find
 
 /// Returns the rules whose findings may be left out because one of `findings` says more. Their lines are not outdated.
 std::set<std::string_view> superseded_rules(std::span<const text::Finding> findings) {
-  std::set<std::string_view> rules;
+  std::set<std::string_view> superseded;
   for (const text::Finding& finding : findings) {
-    if (finding.rule == "network-too-small") rules.insert("network-nearly-full");
-    if (finding.rule == "start-first-deadlock") rules.insert("start-first-blocked");
+    if (rules::id_of(finding) == rules::RuleId::network_too_small) superseded.insert(rules::rule_name(rules::RuleId::network_nearly_full));
+    if (rules::id_of(finding) == rules::RuleId::start_first_deadlock) superseded.insert(rules::rule_name(rules::RuleId::start_first_blocked));
   }
-  return rules;
+  return superseded;
 }
 
 }  // namespace

@@ -15,7 +15,7 @@ Explained explain_by_name(std::string_view rule, std::string_view format, std::o
   if (rule.empty()) return {true, markdown ? rules::rules_page() : rules::list_rules(columns)};
   if (rule == "engines")
     return {true, markdown ? rules::engines_page() : rules::list_engine_facts(columns.value_or(text::kPageWidth))};
-  if (rule == "quorum-lost" && !markdown)
+  if (rule == rules::rule_name(rules::RuleId::quorum_lost) && !markdown)
     return {true, runbook::no_leader_steps({}, columns.value_or(text::kPageWidth))};
   if (const rules::Rule* known = rules::find_rule(rule); known != nullptr && markdown)
     return {true, rules::rule_section(*known)};

@@ -7,6 +7,7 @@
 
 #include "planner/base/docker/image_name.hpp"
 #include "planner/rules/allow.hpp"
+#include "planner/rules/rule.hpp"
 #include "planner/rules/services/ports_taken.hpp"
 #include "planner/rules/services/traefik_services.hpp"
 
@@ -71,7 +72,7 @@ rules::Checked clashes(const std::vector<Found>& stacks, std::size_t named, cons
       return again;
     });
     for (text::Finding& finding : of_file) {
-      finding.rule = "port-clash";
+      finding.rule = rules::rule_name(rules::RuleId::port_clash);
       finding.file = stacks[i].stack.file;
     }
     std::ranges::move(rules::silence(of_file, stacks[i].stack.file, stacks[i].stack.allowances, today),

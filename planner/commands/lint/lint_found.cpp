@@ -37,8 +37,8 @@ std::string folder_of(const std::string& name) { return name.substr(0, name.rfin
 bool holds_for_compose(const Found& found, const text::Finding& finding) {
   if (rules::group_of(*rules::find_rule(finding.rule)).name == "comments") return true;
   if (finding.for_compose_too) return true;
-  if (finding.rule == "object-undefined") return found.stack.root.find("include") == nullptr;
-  return finding.rule == "stack-key-unknown";
+  if (rules::id_of(finding) == rules::RuleId::object_undefined) return found.stack.root.find("include") == nullptr;
+  return rules::id_of(finding) == rules::RuleId::stack_key_unknown;
 }
 
 bool is_refused_by_parser(const Found& found, const text::Finding& finding) {
@@ -51,12 +51,12 @@ std::vector<text::Finding> hint_on_incomplete(const std::string& name, std::stri
   const model::Cluster no_layout;
   const rules::FileAndLayout input{file, nullptr, no_layout, {}};
   return rules::run_rules({.files = {&input, 1}},
-                          [](const rules::Rule& rule) { return rule.name == "stack-file-incomplete"; });
+                          [](const rules::Rule& rule) { return rule.id == rules::RuleId::stack_file_incomplete; });
 }
 
 bool is_error(const text::Finding& each) { return each.severity == text::Severity::error; }
 
-bool lacks_base(const text::Finding& each) { return each.rule == "image-missing" || each.rule == "object-undefined"; }
+bool lacks_base(const text::Finding& each) { return rules::id_of(each) == rules::RuleId::image_missing || rules::id_of(each) == rules::RuleId::object_undefined; }
 
 /// Returns true if a script gives the file to `docker stack deploy` without the other one.
 bool is_deployed_without(const std::string& file, const std::string& other, const LintInput& input) {

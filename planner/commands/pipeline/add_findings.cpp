@@ -12,6 +12,7 @@
 #include "planner/commands/pipeline/unknown_placement.hpp"
 #include "planner/input/stackfile/mere_pin.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
+#include "planner/rules/rule.hpp"
 #include "planner/rules/services/service_constraints.hpp"
 #include "planner/rules/services/swarm_labels.hpp"
 #include "planner/rules/wording/keep_in_place.hpp"
@@ -31,10 +32,10 @@ std::vector<text::Finding> unused_comments(const rules::Facts& facts, std::span<
 }
 
 bool is_about_networks(const rules::Rule& rule) {
-  return rule.name == "network-too-small" || rule.name == "name-in-several-stacks";
+  return rule.id == rules::RuleId::network_too_small || rule.id == rules::RuleId::name_in_several_stacks;
 }
 
-bool counts_tasks(const rules::Rule& rule) { return rule.name == "replicas-do-not-fit"; }
+bool counts_tasks(const rules::Rule& rule) { return rule.id == rules::RuleId::replicas_do_not_fit; }
 
 /// Runs the rules on the whole Swarm as far as the input has their facts. What it cannot prove is a hint.
 std::vector<text::Finding> run_on_shown_nodes(const rules::Facts& facts) {
@@ -112,7 +113,7 @@ void accept_pins(const rules::Facts& facts, std::vector<text::Finding>& findings
     if (services.contains(part.id) && has_deliberate_pin(part, *services.at(part.id))) pinned.insert(part.id);
   for (text::Finding& finding : findings)
     if (finding.severity == text::Severity::warning && pinned.contains(finding.place) &&
-        (finding.rule == "application-lost-with-domain" || finding.rule == "stack-unplaceable"))
+        (rules::id_of(finding) == rules::RuleId::application_lost_with_domain || rules::id_of(finding) == rules::RuleId::stack_unplaceable))
       finding.severity = text::Severity::info;
 }
 

@@ -23,7 +23,7 @@ bool holds_after_deploy(const rules::Rule& rule) { return rule.running; }
 bool finds_refused(const rules::Rule& rule) { return rule.refused && rules::needs_only_files(rule); }
 
 bool needs_only_names_of_nodes(const rules::Rule& rule) {
-  return rule.name == "stack-unplaceable" || rule.name == "proxy-asks-one-manager";
+  return rule.id == rules::RuleId::stack_unplaceable || rule.id == rules::RuleId::proxy_asks_one_manager;
 }
 
 template <class T>
@@ -315,7 +315,7 @@ StackFindings check_stacks(rules::Facts& facts, std::vector<SingleStack> stacks,
     if (error.rule != "invalid-compose" || error.names_cause || !explained.contains(error.file))
       found.refused.push_back(error);
   for (text::Finding build : facts.cluster.compose_source.unnamed_builds) {
-    build.rule = "image-missing";
+    build.rule = rules::rule_name(rules::RuleId::image_missing);
     const auto is_same = [&](const text::Finding& each) { return each.rule == build.rule && each.key == build.place; };
     if (ask.depth >= Depth::findings && std::ranges::none_of(found.kept, is_same))
       found.kept.push_back(std::move(build));

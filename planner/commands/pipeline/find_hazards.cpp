@@ -25,7 +25,7 @@ bool harms_running_service(const rules::Rule& rule) { return rules::informs_eval
 bool harms_planned_service(const rules::Rule& rule) { return rules::informs_evaluator(rule) && !rule.on_layout; }
 
 /// Of the rules on Facts, only this one needs no spec.
-bool harms_across_stacks(const rules::Rule& rule) { return rule.name == "name-in-several-stacks"; }
+bool harms_across_stacks(const rules::Rule& rule) { return rule.id == rules::RuleId::name_in_several_stacks; }
 
 /// A stack that was read from stack files lacks the keys that deploy refuses or ignores, so these rules check the
 /// files.
@@ -35,7 +35,7 @@ bool is_about_written_keys(const rules::Rule& rule) {
 
 /// Only all stacks together show that two of them publish one port.
 bool harms_written_service(const rules::Rule& rule) {
-  return rules::informs_evaluator(rule) && (!is_about_written_keys(rule) || rule.name == "port-clash");
+  return rules::informs_evaluator(rule) && (!is_about_written_keys(rule) || rule.id == rules::RuleId::port_clash);
 }
 
 std::vector<text::Finding> findings_in_stack(const model::Cluster& cluster, stackfile::Stack& stack,
@@ -138,7 +138,7 @@ std::vector<text::Finding> findings_of_kind(const model::Cluster& cluster, stack
   // Stacks that were only found in one folder may be alternatives. A clash within one of them has its own finding.
   if (std::ranges::any_of(cluster.stacks, &model::StackSource::guessed))
     for (text::Finding& finding : findings)
-      if (finding.rule == "port-clash" && finding.severity == text::Severity::error) finding.bearing = {};
+      if (rules::id_of(finding) == rules::RuleId::port_clash && finding.severity == text::Severity::error) finding.bearing = {};
   return findings;
 }
 
@@ -157,7 +157,10 @@ void find_hazards(model::Cluster& cluster, stackfile::Stack& stack, const std::v
       std::ranges::move(findings_of_kind(cluster, stack, as_written), std::back_inserter(findings));
   cluster.hazards = hazards_in_files(cluster, stack, singles);
   std::ranges::move(rules::hazards_of(findings, stack.services), std::back_inserter(cluster.hazards));
-  std::ranges::move(application::find_balancer_reach(cluster, stack).hazards, std::back_inserter(cluster.hazards));
+  for (model::Hazard& hazard : application::find_balancer_reach(cluster, stack).hazards) {
+    hazard.at_balancer = true;
+    cluster.hazards.push_back(std::move(hazard));
+  }
 
   for (const SingleStack& single : singles)
     if (!single.source->error)

@@ -13,9 +13,8 @@ bool stands_at_name(const text::Finding& finding, const application::Application
   const auto is_its_quorum = [&](const application::Part& part) {
     return part.kind == application::PartKind::quorum && part.id == finding.place;
   };
-  return finding.rule == "availability-goal-missed" || finding.rule == "data-quorum-lost-with-domain" ||
-         finding.rule == "name-in-several-stacks" ||
-         (rules::find_rule(finding.rule)->in_story && std::ranges::any_of(application.parts, is_its_quorum));
+  const rules::Rule& rule = *rules::find_rule(finding.rule);
+  return rule.at_service_name || (rule.in_story && std::ranges::any_of(application.parts, is_its_quorum));
 }
 
 }  // namespace

@@ -1,5 +1,7 @@
 #include "planner/commands/pipeline/partial_file.hpp"
 
+#include "planner/rules/rule.hpp"
+
 namespace planner::pipeline {
 
 PartialFile::PartialFile(const stackfile::StackFile& file) : includes_(file.root.find("include") != nullptr) {
@@ -9,8 +11,11 @@ PartialFile::PartialFile(const stackfile::StackFile& file) : includes_(file.root
 
 // A rule reports what a service lacks at the name of that service.
 bool PartialFile::may_be_supplied(const text::Finding& finding) const {
-  if (includes_ && (finding.rule == "image-missing" || finding.rule == "object-undefined")) return true;
-  return !finding.rule.starts_with("stack-key-") && names_.contains({finding.place, finding.where.line});
+  using enum rules::RuleId;
+  const rules::RuleId id = rules::id_of(finding);
+  if (includes_ && (id == image_missing || id == object_undefined)) return true;
+  const bool is_about_key = id == stack_key_ignored || id == stack_key_refused || id == stack_key_too_new || id == stack_key_unknown;
+  return !is_about_key && names_.contains({finding.place, finding.where.line});
 }
 
 }  // namespace planner::pipeline

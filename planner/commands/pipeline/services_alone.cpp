@@ -18,7 +18,7 @@ std::string story_in_format(const report::Story& story, std::string_view emitter
 }
 
 /// The other rules need the nodes.
-bool counts_replicas(const rules::Rule& rule) { return rule.name == "service-pending"; }
+bool counts_replicas(const rules::Rule& rule) { return rule.id == rules::RuleId::service_pending; }
 
 }  // namespace
 

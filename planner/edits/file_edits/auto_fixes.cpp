@@ -16,6 +16,7 @@
 #include "planner/edits/file_edits/open_questions.hpp"
 #include "planner/edits/file_edits/shared_storage.hpp"
 #include "planner/edits/recipes/write_recipe.hpp"
+#include "planner/rules/rule.hpp"
 #include "planner/rules/services/service_constraints.hpp"
 #include "planner/rules/wording/keep_in_place.hpp"
 #include "planner/rules/wording/placement_fix.hpp"
@@ -94,7 +95,7 @@ class AutoFixFinder {
       if (advice::Edit change = change_for_error(input_, finding); !advice::is_empty(change))
         add({finding.place, AutoFix::Kind::settings, std::move(change)});
     for (const text::Finding& finding : findings)
-      if (finding.rule == "volume-left-behind" && finding.severity == text::Severity::error)
+      if (rules::id_of(finding) == rules::RuleId::volume_left_behind && finding.severity == text::Severity::error)
         pin_optional(finding.place);
     add_heartbeat();
     add_restarts();
@@ -140,7 +141,7 @@ class AutoFixFinder {
   void add_restarts() {
     for (const model::Hazard& hazard : facts_.cluster.hazards)
       if (const std::optional<std::size_t> index = input_.index.service(hazard.service);
-          index && hazard.rule == "replica-not-replaced")
+          index && hazard.rule_id == model::RuleId::replica_not_replaced)
         restarted_.insert(*index);
     for (const std::size_t index : restarted_) {
       const model::Service& service = facts_.cluster.services[index];
@@ -293,7 +294,7 @@ Question recipe_question(const std::string& service, const std::string& doubts) 
 
 advice::Edit change_for_error(const WrittenInput& input, const text::Finding& error) {
   if (error.severity != text::Severity::error) return {};
-  if (error.rule != "start-first-deadlock" && error.rule != "database-run-twice") return {};
+  if (rules::id_of(error) != rules::RuleId::start_first_deadlock && rules::id_of(error) != rules::RuleId::database_run_twice) return {};
   const std::optional<std::size_t> service = input.index.service(error.place);
   if (!service) return {};
   const model::Service& own = input.cluster.services[*service];
@@ -303,7 +304,7 @@ advice::Edit change_for_error(const WrittenInput& input, const text::Finding& er
 }
 
 advice::Edit change_for_hazard(const WrittenInput& input, const model::Hazard& hazard) {
-  if (hazard.rule != "proxy-flag-refused" || hazard.kind != text::Bearing::Kind::certain) return {};
+  if (hazard.rule_id != model::RuleId::proxy_flag_refused || hazard.kind != text::Bearing::Kind::certain) return {};
   const auto asks_for_swarm = [](const model::Text& flag) {
     return text::same_word(*flag, "--providers.docker.swarmMode=true") ||
            text::same_word(*flag, "--providers.docker.swarmMode");

@@ -133,7 +133,8 @@ void check_resources(Conversion& conversion, const yaml::YamlValue* given, const
       cpus != nullptr && !docker::docker_processors(cpus->text))
     conversion.error(*cpus, path + ".cpus", fmt::format("\"{}\" is not a number of processors", cpus->text));
   if (const yaml::YamlValue* size = fixed_value(given, "memory"); size != nullptr && !docker::docker_size(size->text))
-    conversion.error(*size, path + ".memory", fmt::format("\"{}\" is not a size", size->text));
+    conversion.error(*size, path + ".memory", fmt::format("\"{}\" is not a size", size->text),
+                     "write a number with the unit k, m or g, such as 512m. Docker's units are powers of 1024");
 }
 
 void check_policies(Conversion& conversion, yaml::YamlValue& deploy, bool job, const std::string& path) {

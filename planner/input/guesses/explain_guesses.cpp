@@ -61,7 +61,7 @@ bool stands_for_cluster(const toml::node& node) {
 }
 
 void replace_fix(text::Finding& finding, std::string help) {
-  finding.message = finding.message.substr(0, finding.message.find("; did you mean"));
+  finding.message = finding.message.without_guess();
   finding.has_lines = help.find('\n') != std::string::npos;
   finding.help = std::move(help);
 }
@@ -105,7 +105,7 @@ class Examples {
     if (finding == nullptr) return false;
     const Record& record = scope.record;
     const bool is_top = &record == &layout::kSpecRecord;
-    const bool is_open = finding->help.starts_with("look up");  // Any other fix already says what to write.
+    const bool is_open = finding->has_general_fix;
     if (std::string replacement = replacement_for(record, table, item); !replacement.empty()) {
       replace_fix(*finding, std::move(replacement));
     } else if (const std::optional<Topic> topic = topic_of(record, item)) {
@@ -126,7 +126,7 @@ class Examples {
     const Record* inner = field.extra.record;
     if (inner == &layout::kMachineRecord && value.is_table() && value.is_homogeneous(toml::node_type::table))
       return replace_fix(finding,
-                         list_of_nodes(finding.message.substr(0, finding.message.find(':')), *value.as_table()));
+                         list_of_nodes(finding.message.head(), *value.as_table()));
     finding.help = std::string(field.doc);
     if (inner != nullptr || record.example.find("\n" + std::string(field.name) + " = ") != std::string_view::npos)
       add_example(finding, inner != nullptr ? *inner : record);
@@ -137,7 +137,7 @@ class Examples {
     if (text::Finding* finding = finding_at(layout::range_of(value), " wrong-type "); finding && finding->help.empty())
       add_to_wrong_type(*finding, record, field, value);
     if (text::Finding* finding = finding_at(layout::range_of(value), " invalid-value ");
-        finding && &record == &layout::kServiceRecord && field.name == "on" && !finding->message.ends_with('?'))
+        finding && &record == &layout::kServiceRecord && field.name == "on" && finding->message.guess().empty())
       finding->help = "`on` takes roles. For locations, use the key `regions` instead";
     if (const toml::array* list = value.as_array())
       for (const toml::node& each : *list) add_to_value(record, field, each);

@@ -12,6 +12,7 @@
 #include "planner/input/layout/records.hpp"
 #include "planner/input/layout/short_forms.hpp"
 #include "planner/input/layout/short_names.hpp"
+#include "planner/input/layout/value_to_write.hpp"
 
 namespace planner::guesses {
 namespace {
@@ -68,8 +69,8 @@ std::vector<std::string> words_of_key(std::string_view key) {
   std::string name = text::lower_case(key);
   std::ranges::replace(name, '-', '_');
   std::vector<std::string> words = docker::split_template(name, '_');
-  std::ranges::replace(words, std::string("ram"), std::string("memory"));
-  std::ranges::replace(words, std::string("cores"), std::string("cpus"));
+  constexpr std::pair<const char*, const char*> kSynonyms[] = {{"cores", "cpus"}, {"instances", "replicas"}, {"latency", "rtt"}, {"ram", "memory"}, {"sla", "availability"}, {"tolerate", "survive"}, {"uptime", "availability"}};
+  for (const auto& [theirs, ours] : kSynonyms) std::ranges::replace(words, std::string(theirs), std::string(ours));
   return words;
 }
 
@@ -105,9 +106,12 @@ std::string related_keys(const Scope& scope, const layout::Item& unknown, bool s
   std::string lines;
   for (const KnownKey& key : known_keys(scope)) {
     const int score = likeness(scope, key, unknown, same_name_only);
-    if (score < best || !takes_value(key, unknown)) continue;
+    if (score < best) continue;
+    const bool is_taken = takes_value(key, unknown);
+    const std::string value = is_taken ? "" : layout::value_to_write(*key.field, *unknown.value);
+    if (!is_taken && value.empty()) continue;
     if (std::exchange(best, score) < score) lines.clear();
-    lines += fmt::format("\n`{}`{}: {}", key.name, key.place, key.doc);
+    lines += fmt::format("\n`{}{}{}`{}: {}", key.name, value.empty() ? "" : " = ", value, key.place, key.doc);
   }
   return lines.empty()
              ? ""

@@ -106,7 +106,7 @@ void decode_one(Decoder& decoder, const Field& field, const Item& item, void* ob
   const toml::table* table = item.value->as_table();
   if (!table) {
     decoder.error("wrong-type", range_of(*item.value),
-                  fmt::format("{}: expected {}, found {}", path.text(), expected(field), type_of(*item.value)),
+                  {path.text(), fmt::format("expected {}, found {}", expected(field), type_of(*item.value))},
                   form_to_write(field, *item.value));
     return;
   }
@@ -142,7 +142,7 @@ void decode_map(Decoder& decoder, const Field& field, const Item& item, void* ob
 
 }  // namespace
 
-void Decoder::error(std::string_view rule, text::SourceRange where, std::string message, std::string help) {
+void Decoder::error(std::string_view rule, text::SourceRange where, text::Statement message, std::string help) {
   error_bytes += message.size() + help.size();
   if (findings.size() >= text::kMostSpecErrors || error_bytes > text::kMostCopiedBytes)
     refuse(where, fmt::format("the spec has more than {} errors: the rest is not read", findings.size()),
@@ -205,7 +205,7 @@ void decode_field(Decoder& decoder, const Field& field, const Item& item, void* 
       if (item.value->is_array()) return decode_list(decoder, field, item, object, path);
       if (field.shape == Shape::record_or_records) return decode_one(decoder, field, item, object, path);
       decoder.error("wrong-type", range_of(*item.value),
-                    fmt::format("{}: expected {}, found {}", path.text(), expected(field), type_of(*item.value)));
+                    {path.text(), fmt::format("expected {}, found {}", expected(field), type_of(*item.value))});
       return;
     case Shape::record_map: return decode_map(decoder, field, item, object, path);
     default: {
@@ -234,8 +234,9 @@ void report_unknown_key(Decoder& decoder, const Item& item, const std::string& t
   if (table == "stack" && item.value->is_table())
     return decoder.error("unknown-key", item.where, unknown,
                          fmt::format("for one of several stacks, write [stacks.{}]", item.key));
-  decoder.error("unknown-key", item.where, near.empty() ? unknown : fmt::format("{}; did you mean {}?", unknown, near),
+  decoder.error("unknown-key", item.where, text::Statement(unknown).with_guess(near),
                 fmt::format("{}possible here: {}", near.empty() ? kLookUp : "", fmt::join(known, ", ")));
+  decoder.findings.back().has_general_fix = near.empty();
 }
 
 const Field* misspelt_field(const Record& record, const toml::table& table, std::string_view key) {

@@ -42,7 +42,7 @@ struct Decoder {
   std::set<text::SourceRange> damaged;  // tables with a rejected value: do not report missing keys there
   std::size_t records = 0, copied_bytes = 0, error_bytes = 0;  // so far
 
-  void error(std::string_view rule, text::SourceRange where, std::string message, std::string help = {});
+  void error(std::string_view rule, text::SourceRange where, text::Statement message, std::string help = {});
 
   /// Reports too-large and ends the reading.
   [[noreturn]] void refuse(text::SourceRange where, std::string message, std::string help);

@@ -9,6 +9,7 @@
 #include "planner/base/toml_text/typed_number.hpp"
 #include "planner/input/layout/decode.hpp"
 #include "planner/input/layout/units.hpp"
+#include "planner/input/layout/value_to_write.hpp"
 
 namespace planner::layout {
 namespace {
@@ -25,10 +26,15 @@ struct Reader {
     const std::string number = field.shape == Shape::number ? toml_text::number_to_write(field.name, typed) : "";
     return number.empty() ? "" : "write " + number;
   }
+  std::string form_help(const toml::node& node) const {
+    const std::string value = value_to_write(field, node);
+    return value.empty() ? "" : "write " + value;
+  }
   bool wrong_type(const toml::node& node, std::string_view expected) const {
+    const std::string help = node.is_string() ? number_help(node.as_string()->get()) : "";
     decoder.error("wrong-type", range_of(node),
                   fmt::format("{}: expected {}, found {}", name(), expected, type_of(node)),
-                  node.is_string() ? number_help(node.as_string()->get()) : "");
+                  help.empty() ? form_help(node) : help);
     return false;
   }
   bool out_of_range(text::SourceRange where, std::string_view written) const {
@@ -79,10 +85,9 @@ bool accept_text(const Reader& reader, const std::string& text, text::SourceRang
   const auto choices = extra.choices;
   if (!choices.empty() && std::find(choices.begin(), choices.end(), text) == choices.end()) {
     const std::string_view near = text::nearest(text, choices);
-    const std::string hint = near.empty() ? "" : fmt::format("; did you mean \"{}\"?", near);
+    const text::Statement message = fmt::format("{}: \"{}\" is none of {}", reader.name(), text, fmt::join(choices, ", "));
     reader.decoder.error(
-        "invalid-value", where,
-        fmt::format("{}: \"{}\" is none of {}{}", reader.name(), text, fmt::join(choices, ", "), hint));
+        "invalid-value", where,message.with_guess(near.empty() ? "" : fmt::format("\"{}\"", near)));
     return false;
   }
   if (extra.grammar && !extra.grammar->accepts(text)) {
@@ -146,7 +151,7 @@ bool read_quantity(const Reader& reader, const toml::node& node, bool duration, 
     const std::string meant = duration ? duration_to_write(text->get(), reader.field.name == "mtbf") : "";
     reader.decoder.error("invalid-value", range_of(node),
                          fmt::format("{}: \"{}\" is not {}", reader.name(), text->get(), example),
-                         meant.empty() ? "" : fmt::format("write \"{}\"", meant));
+                         meant.empty() ? reader.form_help(node) : fmt::format("write \"{}\"", meant));
     return false;
   }
   if (seconds) to.number = *seconds;

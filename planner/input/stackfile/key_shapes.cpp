@@ -75,7 +75,7 @@ class Walk {
   std::vector<StackTrouble> take();
 
  private:
-  void add_trouble(Kind kind, const Place& place, text::SourceRange where, std::string detail,
+  void add_trouble(Kind kind, const Place& place, text::SourceRange where, text::Statement detail,
                    const docker::ComposeKey* key = nullptr);
   void field(const yaml::YamlField& entry, const yaml::YamlValue& map, const Place& parent,
              const docker::KeyBranch& keys);
@@ -91,7 +91,7 @@ class Walk {
   std::vector<StackTrouble> troubles_;
 };
 
-void Walk::add_trouble(Kind kind, const Place& place, text::SourceRange where, std::string detail,
+void Walk::add_trouble(Kind kind, const Place& place, text::SourceRange where, text::Statement detail,
                        const docker::ComposeKey* key) {
   if (troubles_.size() > text::kMostTroubles) return;
   troubles_.push_back({.kind = kind,

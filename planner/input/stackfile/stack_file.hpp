@@ -74,7 +74,7 @@ struct StackTrouble {
   std::string_view pattern{};   // "services.*.deploy.replicas", if the key is known
   std::string_view instead{};   // the alternative in a stack file
   int since = 0;                // too_new: the version of the format, 3.N
-  std::string detail{};         // the expected value, or the cure of an unknown key
+  text::Statement detail{};     // the expected value, or the cure of an unknown key
   bool may_be_default = false;  // rejected: daemon.json of the nodes can give what is missing
 };
 

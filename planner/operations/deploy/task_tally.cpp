@@ -80,7 +80,11 @@ class TaskCounter {
       tally.finished += is_last_to_end ? 1 : 0;
       return;
     }
-    if (is_news && tally.own_error.empty()) tally.own_error = error_of(task);
+    if (is_news && tally.own_failure == nullptr) {
+      tally.own_failure = &task;
+      tally.own_error = error_of(task);
+      tally.has_health_check = stackfile::has_health_check(service_);
+    }
     tally.failed.push_back(&task);
     if (is_newest && is_given_up_after(task)) ++tally.abandoned;
   }

@@ -18,8 +18,11 @@ struct Tally {
   std::vector<const Task*> outdated;
   /// The newest errors: of a task with the present spec, and of any task.
   std::string own_error, last_error;
+  const Task* own_failure = nullptr;   // It has `own_error`.
+  bool has_health_check = false;       // It is set together with `own_failure`.
   const Task* last_failure = nullptr;  // It has `last_error`.
 
+  bool ended_with_zero() const { return own_failure != nullptr && own_failure->is_complete(); }
   int up() const { return static_cast<int>(running.size()) + finished; }
   int open() const { return static_cast<int>(starting.size() + outdated.size()); }
   /// Returns the newest task that waits for a node, or null.

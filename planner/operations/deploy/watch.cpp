@@ -46,10 +46,14 @@ std::string first_steps(const std::string& name, const Task* task, bool stores_l
   return task->has_run() ? steps + "\n" + logs + task->id : steps;
 }
 
+/// These are the engine's words.
+bool is_unhealthy(const Task* task) {
+  return task != nullptr && (task->error.find("unhealthy") != std::string::npos || task->error.find("health check") != std::string::npos);
+}
+
 /// Returns lines on what Swarm does with a health check and Compose does not, if that check keeps the service down.
 std::string advice_on_check(const Tally& tally) {
-  const bool has_failed = tally.own_error.find("unhealthy") != std::string::npos ||
-                          tally.own_error.find("health check") != std::string::npos;
+  const bool has_failed = tally.ended_with_zero() ? tally.has_health_check : is_unhealthy(tally.own_failure);
   if (!has_failed &&
       (!tally.failed.empty() || std::ranges::count(tally.starting, TaskPhase::starting, &Task::phase) == 0))
     return "";
@@ -200,7 +204,7 @@ Watch::Verdict Watch::judge_missing_tasks(const Look& look) const {
   Verdict verdict{is_hopeless ? Health::failed : Health::waiting,
                   fmt::format("{} of {} tasks are ready{}{}", tally.up(), wanted, reason.empty() ? "" : "; ", reason)};
   if (reason.empty() && !state.empty()) verdict.detail = "; " + state;
-  if (reason.ends_with("exit code 0"))
+  if (reason == tally.own_error && tally.ended_with_zero() && !tally.has_health_check)
     verdict.advice = "If it should run only once, set deploy.restart_policy.condition to none.";
   if (const Task* task = tally.pending(); task != nullptr && old_tasks_.contains(task->id))
     verdict.advice = forced_update(look.service.name) + "  # when a node can take its task";

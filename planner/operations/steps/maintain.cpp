@@ -13,6 +13,7 @@
 #include "planner/operations/steps/beside_spec.hpp"
 #include "planner/operations/steps/open_running.hpp"
 #include "planner/operations/steps/swarm_steps.hpp"
+#include "planner/rules/rule.hpp"
 
 namespace planner::pipeline {
 namespace {
@@ -32,8 +33,8 @@ std::vector<text::Finding> findings_with(Opened opened, std::vector<model::Engin
                                             : findings_of(std::move(opened), file, inputs);
   // The upgrade lists the faults of a release itself, and engines differ during every upgrade.
   std::erase_if(findings, [](const text::Finding& finding) {
-    return finding.severity == text::Severity::info || finding.rule == "engine-release-faulty" ||
-           finding.rule == "engines-differ";
+    return finding.severity == text::Severity::info || rules::id_of(finding) == rules::RuleId::engine_release_faulty ||
+           rules::id_of(finding) == rules::RuleId::engines_differ;
   });
   return findings;
 }

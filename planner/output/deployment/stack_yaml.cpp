@@ -17,6 +17,7 @@
 #include "planner/output/deployment/stack_settings.hpp"
 #include "planner/output/deployment/written_stack.hpp"
 #include "planner/output/report/story/yaml_head.hpp"
+#include "planner/rules/rule.hpp"
 
 namespace planner::deployment {
 namespace {
@@ -75,7 +76,7 @@ UpdateNotes update_notes(const model::Cluster& cluster) {
   UpdateNotes notes;
   const auto add = [&](std::size_t file, const std::vector<text::Allowance>& comments) {
     for (const text::Allowance& each : comments) {
-      if (each.rule != "update-restarts-all-members" || !text::is_in_force(each, cluster.today)) continue;
+      if (each.rule != rules::rule_name(rules::RuleId::update_restarts_all_members) || !text::is_in_force(each, cluster.today)) continue;
       for (const int line : {each.where.line, each.where.line + 1})
         notes[{file == 0 ? each.where.file : static_cast<int>(file), line}] =
             fmt::format("swarmplan: allow {} because {}", each.rule, each.reason);

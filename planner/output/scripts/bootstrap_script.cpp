@@ -108,7 +108,7 @@ void append_plan(Shell& script, const model::Cluster& cluster) {
 
 /// Only the script knows the addresses of --hosts, so all of them count as public here.
 bool needs_private_addresses(const rules::Facts& facts) {
-  return !rules::is_allowed_anywhere(facts, "overlay-unencrypted") && rules::has_plain_traffic(facts);
+  return !rules::is_allowed_anywhere(facts, rules::RuleId::overlay_unencrypted) && rules::has_plain_traffic(facts);
 }
 
 bool has_manager(const model::Topology& topology) {

@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "planner/base/docker/template.hpp"
-#include "planner/base/docker/unknown_key.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/base/yaml/yaml_scalar.hpp"
@@ -136,7 +135,7 @@ Mend mend_refused_key(const ToMend& in) {
 }
 
 Mend mend_key_name(const ToMend& in) {
-  const std::string_view name = docker::name_meant(in.finding.help);
+  const std::string_view name = in.finding.help.guess();
   const std::vector<FoundEntry> found = entries_at_finding(in);
   if (name.empty() || found.empty()) return {};
   // A key may override one that a merge brings, whose anchor is further up.

@@ -19,7 +19,6 @@
 namespace planner::rules {
 namespace {
 
-constexpr std::string_view kSlowProxyRule = "proxy-keeps-stopped-tasks";
 
 struct StartFirstTrial {
   bool lacks_capacity = false;
@@ -56,7 +55,7 @@ std::vector<std::size_t> find_only_replicas(const UpdatedStack& stack, const sta
 }
 
 bool checks_start_first(const Rule& rule) {
-  return rule.name == "start-first-blocked" || rule.name == "start-first-deadlock" || rule.name == kSlowProxyRule;
+  return rule.id == RuleId::start_first_blocked || rule.id == RuleId::start_first_deadlock || rule.id == RuleId::proxy_keeps_stopped_tasks;
 }
 
 /// Tries start-first on `services`, and returns the results by service name.
@@ -76,7 +75,7 @@ std::map<std::string, StartFirstTrial> try_start_first(const FileAndLayout& in, 
   if (in.layout.control == model::Control::centralized && !in.layout.topology.nodes.empty())
     trial.judged = &scheduled.emplace(capacity::judge_stack(in.layout, changed));
   for (const text::Finding& finding : run_rules({.files = {&trial, 1}}, checks_start_first)) {
-    if (finding.rule == kSlowProxyRule)
+    if (id_of(finding) == RuleId::proxy_keeps_stopped_tasks)
       trials[finding.place].proxy_fix = finding.help;
     else
       trials[finding.place].lacks_capacity = true;

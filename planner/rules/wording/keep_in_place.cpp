@@ -8,22 +8,7 @@
 namespace planner::rules {
 namespace {
 
-bool may_advise_move(const Rule& rule) {
-  constexpr std::string_view kOthers[] = {"data-quorum-lost-with-domain",
-                                          "data-quorum-on-one-node",
-                                          "data-quorum-without-spare",
-                                          "database-on-one-host",
-                                          "database-run-twice",
-                                          "path-on-each-node",
-                                          "replicas-bunched",
-                                          "residency-crossed",
-                                          "storage-local-on-several-nodes",
-                                          "task-not-allowed",
-                                          "update-stopped",
-                                          "update-stuck",
-                                          "volume-left-behind"};
-  return group_of(rule).name == "placement" || std::ranges::count(kOthers, rule.name) > 0;
-}
+bool may_advise_move(const Rule& rule) { return rule.advises_move || group_of(rule).name == "placement"; }
 
 const outage::ServiceNow* stranded_in_edit(const Facts& facts, const advice::Edit& edit) {
   for (const auto& [index, change] : edit.services)

@@ -140,7 +140,7 @@ const text::Finding* explanation_of(const Damage& damage, const outage::ServiceN
     const rules::Rule* rule = is_about_it ? rules::find_rule(finding.rule) : nullptr;
     if (rule == nullptr || finding.severity != text::Severity::error || rule->harm != model::Harm::start) continue;
     // The rules on a running Swarm say what is down, and not why. A task stays New only for lack of an address.
-    if (rules::group_of(*rule).name != "live" && service.unallocated == (rule->name == "network-too-small"))
+    if (rules::group_of(*rule).name != "live" && service.unallocated == (rule->id == rules::RuleId::network_too_small))
       return &finding;
   }
   return nullptr;

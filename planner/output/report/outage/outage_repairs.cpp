@@ -2,16 +2,18 @@
 
 #include <algorithm>
 
+#include "planner/rules/rule.hpp"
+
 namespace planner::report {
 
 std::vector<Repair> repairs_of(const Report& report) {
-  constexpr std::pair<std::string_view, const char*> kLeads[] = {{"manager-replaced", "A MANAGER HAS NO VOTE:"},
-                                                                 {"promotion-stuck", "A PROMOTION IS NOT COMPLETE:"},
-                                                                 {"leader-changed", "THE LEADER HAS JUST CHANGED:"}};
+  constexpr std::pair<rules::RuleId, const char*> kLeads[] = {{rules::RuleId::manager_replaced, "A MANAGER HAS NO VOTE:"},
+                                                                 {rules::RuleId::promotion_stuck, "A PROMOTION IS NOT COMPLETE:"},
+                                                                 {rules::RuleId::leader_changed, "THE LEADER HAS JUST CHANGED:"}};
   std::vector<Repair> repairs;
   for (const auto& [rule, lead] : kLeads)
     for (const text::Finding& finding : report.findings) {
-      if (finding.rule != rule) continue;
+      if (rules::id_of(finding) != rule) continue;
       repairs.push_back(
           {{finding.message + ".", lead, "", 0}, std::string(finding.help.head()), std::string(finding.help.tail())});
     }

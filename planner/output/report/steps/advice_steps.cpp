@@ -355,7 +355,7 @@ void label_zones_once(std::vector<AdviceStep>& advice) {
 }
 
 bool runs_nowhere(const text::Finding& finding) {
-  return finding.rule == "service-unplaceable" || finding.rule == "stack-unplaceable";
+  return rules::id_of(finding) == rules::RuleId::service_unplaceable || rules::id_of(finding) == rules::RuleId::stack_unplaceable;
 }
 
 /// The action has the first position, and counts the others.
@@ -389,15 +389,14 @@ class OpenErrors {
     if (finding.severity != text::Severity::error || (rule != nullptr && rule->in_story)) return false;
     if (!facts_.compose_errors.empty() && finding.message == facts_.compose_errors.front().message) return false;
     if (is_fixed_by_conversion(finding)) return false;
-    const bool lacks_nodes = runs_nowhere(finding) || finding.rule == "label-missing";
+    const bool lacks_nodes = runs_nowhere(finding) || rules::id_of(finding) == rules::RuleId::label_missing;
     return !fixed_.contains({finding.rule, finding.place}) && !(lacks_nodes && given_nodes_.contains(finding.place));
   }
 
  private:
   /// The conversion has succeeded, so it has settled all that Docker's client cannot read.
   bool is_fixed_by_conversion(const text::Finding& finding) const {
-    if (!text::is_listed(finding.rule, " dollar-unescaped stack-key-refused stack-key-too-new stack-refused "))
-      return false;
+    if (const rules::Rule* rule = rules::find_rule(finding.rule); rule == nullptr || !rule->converted_away) return false;
     return std::ranges::any_of(facts_.cluster.stacks, [&](const model::StackSource& stack) {
       return stack.needs_conversion && std::ranges::count(model::files_of(facts_.cluster, stack), finding.file) > 0;
     });

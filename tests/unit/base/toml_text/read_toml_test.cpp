@@ -68,7 +68,7 @@ TEST_CASE("every spec of the corpus is read without findings") {
 
 TEST_CASE("messages on one-line zones refer to the user's own text") {
   CHECK(reported("[az-1] managers = 1 workers = 2\n") == "1:21 a comma is missing between two keys");
-  CHECK(reported("[az-1] managers = 1,\n") == "");
+  CHECK(reported("[az-1] managers = 1,\n").starts_with("1:20 a comma follows the last key"));
   CHECK(reported("[az-1] managers = , workers = 2\n") == "1:19 managers has no value");
   CHECK(reported("[az-1] managers = 1, workers =\n") == "1:31 workers has no value");
   CHECK(reported("[az-1] managers # c\n") == "1:8 managers has no value");
@@ -83,11 +83,11 @@ TEST_CASE("messages on one-line zones refer to the user's own text") {
 }
 
 TEST_CASE("all mistakes on one-line zones are reported, and the rest is read") {
-  const std::string text = "[us.west]\n[az-1] managers 1\n[a.b] x = 1\n[az-2] workers = 1,,\n[az-3] workers = 7\n";
+  const std::string text = "[us.west]\n[az-1] managers 1\n[a.b] x = 1\n[az-2] workers = 1,\n[az-3] workers = 7\n";
   CHECK(reported(text) ==
         "2:17 = is missing after managers\n"
         "3:1 a one-line zone has one name: write [a] above it, or put the keys on lines of their own\n"
-        "4:20 there is nothing before this comma");
+        "4:19 a comma follows the last key, and a one-line zone ends with its line");
   const toml_text::TomlReading reading = toml_text::read_toml(text, "");
   CHECK(!reading.complete);
   CHECK(reading.table.at_path("us.west.az-3.workers").value<int>() == 7);

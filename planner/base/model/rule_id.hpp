@@ -1,0 +1,56 @@
+#pragma once
+// The rules on whose findings other code acts, beyond printing them. The build gives each of them its id, and fails if
+// an id has no rule. What several rules have in common is a flag in the heads of their pages instead.
+
+namespace planner::model {
+
+enum class RuleId {
+  other,
+  application_lost_with_domain,
+  applications_merged,
+  client_too_old_for_engine,
+  database_run_twice,
+  docker_socket_unpinned,
+  engine_release_faulty,
+  engines_differ,
+  env_variable_unset,
+  image_missing,
+  label_missing,
+  leader_changed,
+  manager_replaced,
+  name_in_several_stacks,
+  network_nearly_full,
+  network_too_small,
+  no_managers,
+  object_undefined,
+  only_port_dropped,
+  overlay_unencrypted,
+  port_clash,
+  promotion_stuck,
+  proxy_asks_one_manager,
+  proxy_flag_refused,
+  proxy_keeps_stopped_tasks,
+  proxy_sees_one_node,
+  quorum_lost,
+  quorum_lost_with_domain,
+  rabbitmq_name_changes,
+  replica_not_replaced,
+  replicas_do_not_fit,
+  service_pending,
+  service_unplaceable,
+  several_swarms,
+  stack_file_incomplete,
+  stack_key_ignored,
+  stack_key_refused,
+  stack_key_too_new,
+  stack_key_unknown,
+  stack_unplaceable,
+  start_first_blocked,
+  start_first_deadlock,
+  swarm_asked_on_worker,
+  update_restarts_all_members,
+  volume_left_behind,
+  volume_users_apart,
+};
+
+}  // namespace planner::model
