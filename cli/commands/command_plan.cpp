@@ -154,7 +154,8 @@ std::optional<bool> check_by_record(const PlanArguments& arguments, const std::s
 Message unknown_words(const planner::pipeline::Planned& planned, const PlanDifference& difference) {
   Message words;
   for (const planner::text::Finding& finding : planned.findings)
-    if (planner::rules::id_of(finding) == planner::rules::RuleId::env_variable_unset) words += Message("note: {}.\n", std::string(finding.message));
+    if (planner::rules::id_of(finding) == planner::rules::RuleId::env_variable_unset)
+      words += Message("note: {}.\n", std::string(finding.message));
   if (!difference.not_compared.empty())
     words += Message("Not compared with the last plan, whose folder lacks the files for that: {}.\n",
                      planner::text::enumerate(difference.not_compared));

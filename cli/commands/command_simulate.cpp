@@ -1,13 +1,13 @@
 // simulate: prints what is left of the quorum, nodes and goals after a failure.
+#include <filesystem>
+#include <system_error>
+
 #include "cli/commands/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/console/question_errors.hpp"
 #include "cli/files/judged_input.hpp"
 #include "planner/commands/pipeline/simulate.hpp"
 #include "planner/rules/rule.hpp"
-
-#include <filesystem>
-#include <system_error>
 
 namespace cli {
 
@@ -27,7 +27,10 @@ ExitCode command(const SimulateArguments& arguments, Streams& streams) {
       streams.columns_out.value_or(planner::text::kPageWidth));
   if (!answer.valid) {
     const ExitCode code = report_invalid(answer.findings, read, streams);
-    return !answer.findings.empty() && planner::rules::id_of(answer.findings.front()) == planner::rules::RuleId::quorum_lost ? ExitCode::check_failed : code;
+    return !answer.findings.empty() &&
+                   planner::rules::id_of(answer.findings.front()) == planner::rules::RuleId::quorum_lost
+               ? ExitCode::check_failed
+               : code;
   }
   if (!answer.errors.empty()) return report_wrong_question(answer.errors, streams);
   if (arguments.format == "text")

@@ -228,7 +228,8 @@ class FixSearch {
       fix.only_pins = pinning.only_pins && fix.tested.action.empty();
       fix.pins = true;
       if (const application::Part& part = baseline().context_for(id).part;
-          part.basis.hazard && part.basis.hazard->rule_id == model::RuleId::volume_users_apart && pinning.readers.empty())
+          part.basis.hazard && part.basis.hazard->rule_id == model::RuleId::volume_users_apart &&
+          pinning.readers.empty())
         fix.finding.clear();  // The pin is the fix.
       fix.readers = pinning.readers;
       fix.only_copy = fix.only_copy && fix.only_pins;

@@ -56,7 +56,8 @@ std::string weakness_of_proxy(const EvaluatedCluster& evaluated, const applicati
     return fixed_by_proxy_recipe(evaluated.cluster, replacement, each);
   };
   const bool stops = !part.fatal.nodes.empty() && !part.hindered();
-  if (std::ranges::count(evaluated.cluster.hazards, model::RuleId::proxy_sees_one_node, &model::Hazard::rule_id) > 0) return "sees only the containers of its own node";
+  if (std::ranges::count(evaluated.cluster.hazards, model::RuleId::proxy_sees_one_node, &model::Hazard::rule_id) > 0)
+    return "sees only the containers of its own node";
   const auto is_unpinned = [&](const model::Hazard& each) {
     return each.rule_id == model::RuleId::docker_socket_unpinned && each.service == part.id;
   };
@@ -155,7 +156,8 @@ std::optional<Replacement> replacement_of_proxy(const EvaluatedCluster& evaluate
 bool fixed_by_proxy_recipe(const model::Cluster& cluster, const Replacement& proxy, const model::Hazard& hazard) {
   if (hazard.rule_id == model::RuleId::proxy_sees_one_node) return true;
   return hazard.service == cluster.services[proxy.service].name &&
-         (hazard.rule_id == model::RuleId::docker_socket_unpinned || hazard.rule_id == model::RuleId::client_too_old_for_engine);
+         (hazard.rule_id == model::RuleId::docker_socket_unpinned ||
+          hazard.rule_id == model::RuleId::client_too_old_for_engine);
 }
 
 }  // namespace planner::advice

@@ -71,8 +71,10 @@ bool is_for_one_of_its_services(std::string_view line, const text::Finding& find
 std::set<std::string_view> superseded_rules(std::span<const text::Finding> findings) {
   std::set<std::string_view> superseded;
   for (const text::Finding& finding : findings) {
-    if (rules::id_of(finding) == rules::RuleId::network_too_small) superseded.insert(rules::rule_name(rules::RuleId::network_nearly_full));
-    if (rules::id_of(finding) == rules::RuleId::start_first_deadlock) superseded.insert(rules::rule_name(rules::RuleId::start_first_blocked));
+    if (rules::id_of(finding) == rules::RuleId::network_too_small)
+      superseded.insert(rules::rule_name(rules::RuleId::network_nearly_full));
+    if (rules::id_of(finding) == rules::RuleId::start_first_deadlock)
+      superseded.insert(rules::rule_name(rules::RuleId::start_first_blocked));
   }
   return superseded;
 }

@@ -56,7 +56,9 @@ std::vector<text::Finding> hint_on_incomplete(const std::string& name, std::stri
 
 bool is_error(const text::Finding& each) { return each.severity == text::Severity::error; }
 
-bool lacks_base(const text::Finding& each) { return rules::id_of(each) == rules::RuleId::image_missing || rules::id_of(each) == rules::RuleId::object_undefined; }
+bool lacks_base(const text::Finding& each) {
+  return rules::id_of(each) == rules::RuleId::image_missing || rules::id_of(each) == rules::RuleId::object_undefined;
+}
 
 /// Returns true if a script gives the file to `docker stack deploy` without the other one.
 bool is_deployed_without(const std::string& file, const std::string& other, const LintInput& input) {

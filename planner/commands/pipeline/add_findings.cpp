@@ -4,12 +4,15 @@
 #include <iterator>
 #include <map>
 #include <set>
+#include <string_view>
+#include <vector>
 
 #include "planner/analysis/capacity/unseen_nodes.hpp"
 #include "planner/base/docker/constraint.hpp"
 #include "planner/base/model/service_origin.hpp"
+#include "planner/base/text/finding.hpp"
 #include "planner/commands/pipeline/finding_positions.hpp"
-#include "planner/commands/pipeline/unknown_placement.hpp"
+#include "planner/input/live/swarm.hpp"
 #include "planner/input/stackfile/mere_pin.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
 #include "planner/rules/rule.hpp"
@@ -19,6 +22,25 @@
 
 namespace planner::pipeline {
 namespace {
+
+/// The output of `docker service ps` shows no constraints or volumes, so the rules assume that such a service can move.
+std::set<std::string_view> services_without_placement(const live::Swarm& dump) {
+  std::set<std::string_view> names;
+  for (const live::RunningService& service : dump.services)
+    if (service.placement_unknown) names.insert(service.name);
+  return names;
+}
+
+/// Removes the findings about services whose placement the dump does not show. `findings` are the lint results for that
+/// same dump. Keeps the findings of the rules about running tasks and about the managers' quorum.
+void drop_guesses(std::vector<text::Finding>& findings, const live::Swarm& dump) {
+  const std::set<std::string_view> unknown = services_without_placement(dump);
+  std::erase_if(findings, [&](const text::Finding& finding) {
+    const rules::Rule* rule = unknown.contains(finding.place) ? rules::find_rule(finding.rule) : nullptr;
+    // The place of a finding on the managers may have the name of a service.
+    return rule != nullptr && rules::group_of(*rule).name != "live" && rules::group_of(*rule).name != "quorum";
+  });
+}
 
 /// Reports the allow comments of the spec that silenced nothing in `allowed`.
 std::vector<text::Finding> unused_comments(const rules::Facts& facts, std::span<const rules::Allowed> allowed) {
@@ -113,7 +135,8 @@ void accept_pins(const rules::Facts& facts, std::vector<text::Finding>& findings
     if (services.contains(part.id) && has_deliberate_pin(part, *services.at(part.id))) pinned.insert(part.id);
   for (text::Finding& finding : findings)
     if (finding.severity == text::Severity::warning && pinned.contains(finding.place) &&
-        (rules::id_of(finding) == rules::RuleId::application_lost_with_domain || rules::id_of(finding) == rules::RuleId::stack_unplaceable))
+        (rules::id_of(finding) == rules::RuleId::application_lost_with_domain ||
+         rules::id_of(finding) == rules::RuleId::stack_unplaceable))
       finding.severity = text::Severity::info;
 }
 

@@ -236,7 +236,8 @@ class SpecChange {
 
   void add_new_findings(const std::vector<text::Finding>& findings) {
     // The suggestion already states what these two rules would report.
-    std::set<std::string_view> known{rules::rule_name(rules::RuleId::quorum_lost_with_domain), rules::rule_name(rules::RuleId::application_lost_with_domain)};
+    std::set<std::string_view> known{rules::rule_name(rules::RuleId::quorum_lost_with_domain),
+                                     rules::rule_name(rules::RuleId::application_lost_with_domain)};
     for (const text::Finding& finding : before_.findings) known.insert(finding.rule);
     for (const text::Finding& finding : findings)
       if (finding.severity != text::Severity::info && known.insert(finding.rule).second) {

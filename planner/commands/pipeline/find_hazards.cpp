@@ -138,7 +138,8 @@ std::vector<text::Finding> findings_of_kind(const model::Cluster& cluster, stack
   // Stacks that were only found in one folder may be alternatives. A clash within one of them has its own finding.
   if (std::ranges::any_of(cluster.stacks, &model::StackSource::guessed))
     for (text::Finding& finding : findings)
-      if (rules::id_of(finding) == rules::RuleId::port_clash && finding.severity == text::Severity::error) finding.bearing = {};
+      if (rules::id_of(finding) == rules::RuleId::port_clash && finding.severity == text::Severity::error)
+        finding.bearing = {};
   return findings;
 }
 

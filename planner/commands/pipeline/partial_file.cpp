@@ -14,7 +14,8 @@ bool PartialFile::may_be_supplied(const text::Finding& finding) const {
   using enum rules::RuleId;
   const rules::RuleId id = rules::id_of(finding);
   if (includes_ && (id == image_missing || id == object_undefined)) return true;
-  const bool is_about_key = id == stack_key_ignored || id == stack_key_refused || id == stack_key_too_new || id == stack_key_unknown;
+  const bool is_about_key =
+      id == stack_key_ignored || id == stack_key_refused || id == stack_key_too_new || id == stack_key_unknown;
   return !is_about_key && names_.contains({finding.place, finding.where.line});
 }
 

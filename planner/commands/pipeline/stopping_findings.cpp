@@ -138,18 +138,21 @@ StopsForDeploy stops_for_deploy(const rules::Facts& facts, const application::Da
   const std::vector<capacity::StackRoom> anywhere(stack.read->services.size(), {.may_grow = true});
   const rules::Checked checked = check_filled_stack(facts, needs, stack, layout, anywhere);
   StopsForDeploy result;
-  result.allows_plain_overlays = rules::is_allowed_anywhere(facts, rules::RuleId::overlay_unencrypted, stack.read->allowances);
+  result.allows_plain_overlays =
+      rules::is_allowed_anywhere(facts, rules::RuleId::overlay_unencrypted, stack.read->allowances);
   for (const text::Finding& finding : checked.findings) {
     result.stops.push_back({finding, stack.name, {}});
     for (const text::HarmfulSetting& each : finding.settings)
       result.stops.back().settings.push_back({each.service, each.path, each.when});
   }
-  result.allows_two_writers = rules::is_allowed_anywhere(facts, rules::RuleId::database_run_twice, stack.read->allowances);
+  result.allows_two_writers =
+      rules::is_allowed_anywhere(facts, rules::RuleId::database_run_twice, stack.read->allowances);
   for (const model::Service& service : stack.read->services)
     if (rules::local_data_of(service, places, rules::need_of(needs_of(facts, needs, stack), service)))
       result.with_local_data.insert(service.name);
   for (const rules::Allowed& each : checked.allowed)
-    if (rules::id_of(each.finding) == rules::RuleId::volume_left_behind) result.with_local_data.erase(each.finding.place);
+    if (rules::id_of(each.finding) == rules::RuleId::volume_left_behind)
+      result.with_local_data.erase(each.finding.place);
   return result;
 }
 

@@ -294,7 +294,9 @@ Question recipe_question(const std::string& service, const std::string& doubts) 
 
 advice::Edit change_for_error(const WrittenInput& input, const text::Finding& error) {
   if (error.severity != text::Severity::error) return {};
-  if (rules::id_of(error) != rules::RuleId::start_first_deadlock && rules::id_of(error) != rules::RuleId::database_run_twice) return {};
+  if (rules::id_of(error) != rules::RuleId::start_first_deadlock &&
+      rules::id_of(error) != rules::RuleId::database_run_twice)
+    return {};
   const std::optional<std::size_t> service = input.index.service(error.place);
   if (!service) return {};
   const model::Service& own = input.cluster.services[*service];

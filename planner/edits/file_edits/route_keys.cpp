@@ -109,7 +109,8 @@ std::vector<std::string> change_labels(const WrittenInput& input, int file, cons
 
 /// A Traefik that reads the Swarm already has never seen the labels of the containers.
 OldProxy old_proxy(const model::Cluster& cluster, const model::Service& proxy) {
-  const bool sees_one_node = std::ranges::count(cluster.hazards, model::RuleId::proxy_sees_one_node, &model::Hazard::rule_id) > 0;
+  const bool sees_one_node =
+      std::ranges::count(cluster.hazards, model::RuleId::proxy_sees_one_node, &model::Hazard::rule_id) > 0;
   return {proxy.as_written && sees_one_node, traefik::major_of(traefik::releases_of(proxy)) == 2};
 }
 

@@ -69,7 +69,9 @@ std::vector<std::string> words_of_key(std::string_view key) {
   std::string name = text::lower_case(key);
   std::ranges::replace(name, '-', '_');
   std::vector<std::string> words = docker::split_template(name, '_');
-  constexpr std::pair<const char*, const char*> kSynonyms[] = {{"cores", "cpus"}, {"instances", "replicas"}, {"latency", "rtt"}, {"ram", "memory"}, {"sla", "availability"}, {"tolerate", "survive"}, {"uptime", "availability"}};
+  constexpr std::pair<const char*, const char*> kSynonyms[] = {
+      {"cores", "cpus"},       {"instances", "replicas"}, {"latency", "rtt"},        {"ram", "memory"},
+      {"sla", "availability"}, {"tolerate", "survive"},   {"uptime", "availability"}};
   for (const auto& [theirs, ours] : kSynonyms) std::ranges::replace(words, std::string(theirs), std::string(ours));
   return words;
 }

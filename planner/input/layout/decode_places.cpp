@@ -59,8 +59,9 @@ void decode_inner(Decoder& decoder, const Item& item, PlaceSpec& place, const Pa
   const std::string_view near = text::nearest(item.key, known_in_place());
   if (!decoder.complete && near.empty()) return;
   decoder.error(near.empty() ? "invalid-place" : "unknown-key", item.where,
-                near.empty() ? text::Statement(fmt::format("{} has no nodes", inner.text()))
-                             : text::Statement(fmt::format("unknown key {} in {}", item.key, path.text())).with_guess(near),
+                near.empty()
+                    ? text::Statement(fmt::format("{} has no nodes", inner.text()))
+                    : text::Statement(fmt::format("unknown key {} in {}", item.key, path.text())).with_guess(near),
                 fmt::format("a location holds nodes, such as workers = 3; known keys here are {}",
                             fmt::join(known_in_place(), ", ")));
 }

@@ -85,9 +85,9 @@ bool accept_text(const Reader& reader, const std::string& text, text::SourceRang
   const auto choices = extra.choices;
   if (!choices.empty() && std::find(choices.begin(), choices.end(), text) == choices.end()) {
     const std::string_view near = text::nearest(text, choices);
-    const text::Statement message = fmt::format("{}: \"{}\" is none of {}", reader.name(), text, fmt::join(choices, ", "));
-    reader.decoder.error(
-        "invalid-value", where,message.with_guess(near.empty() ? "" : fmt::format("\"{}\"", near)));
+    const text::Statement message =
+        fmt::format("{}: \"{}\" is none of {}", reader.name(), text, fmt::join(choices, ", "));
+    reader.decoder.error("invalid-value", where, message.with_guess(near.empty() ? "" : fmt::format("\"{}\"", near)));
     return false;
   }
   if (extra.grammar && !extra.grammar->accepts(text)) {

@@ -38,8 +38,9 @@ bool decode_top(Decoder& decoder, const Item& item, Spec& spec) {
   if (!decoder.complete) return true;  // the nodes may be after the syntax error
   const std::string_view near = text::nearest(item.key, sections);
   decoder.error(near.empty() ? "invalid-place" : "unknown-key", item.where,
-                near.empty() ? text::Statement(fmt::format("{} is neither a section nor a location with nodes", item.key))
-                             : text::Statement(fmt::format("unknown section {}", item.key)).with_guess(near),
+                near.empty()
+                    ? text::Statement(fmt::format("{} is neither a section nor a location with nodes", item.key))
+                    : text::Statement(fmt::format("unknown section {}", item.key)).with_guess(near),
                 fmt::format("{}sections are {}; every other table is a location and holds nodes, such as workers = 3",
                             near.empty() ? "look up its keys in `swarmplan schema reference`. The " : "",
                             fmt::join(sections, ", ")));

@@ -30,7 +30,8 @@ std::string number_without_quotes(const Field& field, const std::string& typed) 
 std::string one_of_each(const toml::array& names) {
   if (!names.is_homogeneous(toml::node_type::string)) return "";
   std::vector<std::string> pairs;
-  for (const toml::node& name : names) pairs.push_back(toml_text::toml_key(name.value_or(std::string())).text() + " = 1");
+  for (const toml::node& name : names)
+    pairs.push_back(toml_text::toml_key(name.value_or(std::string())).text() + " = 1");
   return fmt::format("{{ {} }}", fmt::join(pairs, ", "));
 }
 
@@ -46,9 +47,12 @@ std::string value_to_write(const Field& field, const toml::node& written) {
     case Shape::number:
     case Shape::number_or_numbers: return number_without_quotes(field, typed);
     // A text with a comma or a space may be meant as several items.
-    case Shape::texts: return typed.find_first_of(", ") == std::string::npos ? fmt::format("[{}]", toml_text::TomlLanguage::quote(typed)) : "";
+    case Shape::texts:
+      return typed.find_first_of(", ") == std::string::npos ? fmt::format("[{}]", toml_text::TomlLanguage::quote(typed))
+                                                            : "";
     // Kubernetes writes Gi for GiB.
-    case Shape::size: return typed.ends_with('i') && parse_spec_size(typed + "B") ? toml_text::TomlLanguage::quote(typed + "B") : "";
+    case Shape::size:
+      return typed.ends_with('i') && parse_spec_size(typed + "B") ? toml_text::TomlLanguage::quote(typed + "B") : "";
     default: return "";
   }
 }

@@ -134,7 +134,7 @@ void mask_details(const yaml::YamlValue& root, std::vector<StackTrouble>& troubl
     const std::string quoted = '"' + text::shortened(written) + '"';
     const bool is_method_of_hash = trouble.kind == Kind::lost_dollar && !docker::dollars_of_hashes(written).empty();
     if (const std::size_t at = trouble.detail.find(quoted); at != std::string::npos)
-      trouble.detail.replace(at + 1, quoted.size() - 2, text::shortened(shown));
+      trouble.detail = std::string(trouble.detail).replace(at + 1, quoted.size() - 2, text::shortened(shown));
     else if (trouble.detail.starts_with('$') && !is_method_of_hash && shown.find(trouble.detail) == std::string::npos)
       trouble.detail = fmt::format("{}{}", trouble.detail.starts_with("${") ? "${" : "$", docker::kMask);
   }

@@ -48,7 +48,8 @@ std::string first_steps(const std::string& name, const Task* task, bool stores_l
 
 /// These are the engine's words.
 bool is_unhealthy(const Task* task) {
-  return task != nullptr && (task->error.find("unhealthy") != std::string::npos || task->error.find("health check") != std::string::npos);
+  return task != nullptr &&
+         (task->error.find("unhealthy") != std::string::npos || task->error.find("health check") != std::string::npos);
 }
 
 /// Returns lines on what Swarm does with a health check and Compose does not, if that check keeps the service down.

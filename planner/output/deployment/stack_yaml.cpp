@@ -76,7 +76,9 @@ UpdateNotes update_notes(const model::Cluster& cluster) {
   UpdateNotes notes;
   const auto add = [&](std::size_t file, const std::vector<text::Allowance>& comments) {
     for (const text::Allowance& each : comments) {
-      if (each.rule != rules::rule_name(rules::RuleId::update_restarts_all_members) || !text::is_in_force(each, cluster.today)) continue;
+      if (each.rule != rules::rule_name(rules::RuleId::update_restarts_all_members) ||
+          !text::is_in_force(each, cluster.today))
+        continue;
       for (const int line : {each.where.line, each.where.line + 1})
         notes[{file == 0 ? each.where.file : static_cast<int>(file), line}] =
             fmt::format("swarmplan: allow {} because {}", each.rule, each.reason);

@@ -19,7 +19,6 @@
 namespace planner::rules {
 namespace {
 
-
 struct StartFirstTrial {
   bool lacks_capacity = false;
   std::string proxy_fix;  // `proxy_fix` says what the service's proxy needs for start-first, if anything.
@@ -55,7 +54,8 @@ std::vector<std::size_t> find_only_replicas(const UpdatedStack& stack, const sta
 }
 
 bool checks_start_first(const Rule& rule) {
-  return rule.id == RuleId::start_first_blocked || rule.id == RuleId::start_first_deadlock || rule.id == RuleId::proxy_keeps_stopped_tasks;
+  return rule.id == RuleId::start_first_blocked || rule.id == RuleId::start_first_deadlock ||
+         rule.id == RuleId::proxy_keeps_stopped_tasks;
 }
 
 /// Tries start-first on `services`, and returns the results by service name.

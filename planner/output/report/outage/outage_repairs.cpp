@@ -7,9 +7,10 @@
 namespace planner::report {
 
 std::vector<Repair> repairs_of(const Report& report) {
-  constexpr std::pair<rules::RuleId, const char*> kLeads[] = {{rules::RuleId::manager_replaced, "A MANAGER HAS NO VOTE:"},
-                                                                 {rules::RuleId::promotion_stuck, "A PROMOTION IS NOT COMPLETE:"},
-                                                                 {rules::RuleId::leader_changed, "THE LEADER HAS JUST CHANGED:"}};
+  constexpr std::pair<rules::RuleId, const char*> kLeads[] = {
+      {rules::RuleId::manager_replaced, "A MANAGER HAS NO VOTE:"},
+      {rules::RuleId::promotion_stuck, "A PROMOTION IS NOT COMPLETE:"},
+      {rules::RuleId::leader_changed, "THE LEADER HAS JUST CHANGED:"}};
   std::vector<Repair> repairs;
   for (const auto& [rule, lead] : kLeads)
     for (const text::Finding& finding : report.findings) {

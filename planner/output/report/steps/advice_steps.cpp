@@ -355,7 +355,8 @@ void label_zones_once(std::vector<AdviceStep>& advice) {
 }
 
 bool runs_nowhere(const text::Finding& finding) {
-  return rules::id_of(finding) == rules::RuleId::service_unplaceable || rules::id_of(finding) == rules::RuleId::stack_unplaceable;
+  return rules::id_of(finding) == rules::RuleId::service_unplaceable ||
+         rules::id_of(finding) == rules::RuleId::stack_unplaceable;
 }
 
 /// The action has the first position, and counts the others.
@@ -396,7 +397,8 @@ class OpenErrors {
  private:
   /// The conversion has succeeded, so it has settled all that Docker's client cannot read.
   bool is_fixed_by_conversion(const text::Finding& finding) const {
-    if (const rules::Rule* rule = rules::find_rule(finding.rule); rule == nullptr || !rule->converted_away) return false;
+    if (const rules::Rule* rule = rules::find_rule(finding.rule); rule == nullptr || !rule->converted_away)
+      return false;
     return std::ranges::any_of(facts_.cluster.stacks, [&](const model::StackSource& stack) {
       return stack.needs_conversion && std::ranges::count(model::files_of(facts_.cluster, stack), finding.file) > 0;
     });

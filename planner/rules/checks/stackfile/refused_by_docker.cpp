@@ -7,6 +7,7 @@
 #include "planner/base/docker/arch.hpp"
 #include "planner/base/docker/compose_keys.hpp"
 #include "planner/base/docker/template.hpp"
+#include "planner/base/docker/value_forms.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/hazards.hpp"
 #include "planner/rules/rule.hpp"
@@ -135,7 +136,7 @@ text::Finding word(const stackfile::StackFile& stack, const stackfile::StackTrou
   text::Finding finding{
       .message = {fmt::format("{} has to be {}", trouble.path, trouble.detail),
                   "docker stack deploy refuses the service, after it has created the networks, secrets and configs"},
-      .help = trouble.detail.find("templates") == std::string::npos
+      .help = trouble.detail != docker::checks_of(docker::Form::task_template).front().expected
                   ? "correct the value; docker stack config does not find this mistake"
                   : R"(correct the name; for braces that the program is to get, write {{"{{"}})"};
   const auto service = std::ranges::find(stack.services, trouble.service, &model::Service::name);

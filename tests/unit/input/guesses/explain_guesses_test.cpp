@@ -37,6 +37,19 @@ TEST_CASE("the fix for workers with a GPU labels the same machines, however larg
     }
 }
 
+TEST_CASE("a value in another form gets the form that its key takes, with the same meaning") {
+  const std::string link = kZone + "[eu.west.b]\nworkers = 1\n[[links]]\nfrom = 'eu.west.a'\n";
+  CHECK(fix_for(link + "to = 'eu.west.b'\n") == "write [\"eu.west.b\"]");
+  CHECK(fix_for(link + "to = ['eu.west.b']\nrtt_ms = '1.5s'\n") == "write 1500");
+  CHECK(fix_for(link + "to = ['eu.west.b']\nlatency = '25ms'\n").find("`rtt_ms = 25`") != std::string::npos);
+  CHECK(fix_for(kZone + "[dns]\nzone = 'shop.example'\nttl = '2m'\n") == "write 120");
+  CHECK(fix_for(kZone + "[goals]\nsurvive = ['zone', 'node']\n") == "write { zone = 1, node = 1 }");
+  CHECK(fix_for(kZone + "memory = '64Gi'\n") == "write \"64GiB\"");
+  // These have no value with the same meaning.
+  CHECK(!fix_for(kZone + "[dns]\nzone = 'shop.example'\nttl = '1500ms'\n").starts_with("write"));
+  CHECK(!fix_for(link + "to = 'eu.west.b, eu.west.a'\n").starts_with("write"));
+}
+
 TEST_CASE("the fix for a service that needs a GPU reserves it") {
   for (const auto& [value, count] : {std::pair("true", 1), std::pair("1", 1), std::pair("2", 2)}) {
     const model::Cluster cluster =
