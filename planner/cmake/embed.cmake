@@ -1,4 +1,5 @@
 # embed(TARGET FOLDER) makes the shell, JSON, HTML, CSS and JavaScript files of FOLDER available to the sources of TARGET as string literals.
+# It also embeds the Markdown files of FOLDER/templates.
 #
 #   #include "embedded/report.schema.json.hpp"  // defines embedded::report_schema_json
 #   #include "embedded/haproxy.sh.hpp"          // defines embedded::haproxy_sh::head and its other parts
@@ -7,7 +8,7 @@
 add_custom_target(embedded)
 
 function(embed target folder)
-  set(patterns *.sh *.bash *.zsh *.fish *.json *.html *.css *.js)
+  set(patterns *.sh *.bash *.zsh *.fish *.json *.html *.css *.js templates/*.md)
   list(TRANSFORM patterns PREPEND ${CMAKE_SOURCE_DIR}/${folder}/)
   file(GLOB files CONFIGURE_DEPENDS ${patterns})
   if(NOT files)

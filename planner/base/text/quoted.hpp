@@ -36,6 +36,12 @@ class Quoted {
 
   static Quoted of(std::string_view value) { return unchecked(Language::quote(value)); }
 
+  /// As the constructor, for the placeholders of an embedded template. Call it through fill_in, which checks the names.
+  template <class... Values>
+  static Quoted with_names(std::string_view literal, const Values&... values) {
+    return unchecked(fmt::format(fmt::runtime(literal), fmt::arg(values.name, printed(values.value))...));
+  }
+
   /// "a, b and c" for ", " and " and ".
   template <class Parts>
   static Quoted join(const Parts& parts, const Quoted& between, const Quoted& before_last = {}) {

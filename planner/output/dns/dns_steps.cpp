@@ -6,27 +6,29 @@
 #include <utility>
 #include <vector>
 
+#include "embedded/dns.md.hpp"
 #include "embedded/update_bunny.sh.hpp"
 #include "planner/analysis/geodns/decision_table.hpp"
 #include "planner/analysis/geodns/provider_limits.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/output/dns/dns_files.hpp"
 #include "planner/output/dns/dns_text.hpp"
-#include "planner/output/languages/languages.hpp"
-#include "planner/output/languages/markdown_text.hpp"
+#include "planner/output/languages/markdown_part.hpp"
 
 namespace planner::dns {
 namespace {
+
+namespace dns_md = embedded::dns_md;
 
 /// A network in France, of the universities there: the first clients of the check.
 constexpr std::string_view kSampleNetwork = "193.51.0.0/24", sample_country = "FR";
 
 /// The files for servers of your own that this plan has: "`gdnsd.conf` with `gdnsd.zone`, or `powerdns.zone`".
 Markdown server_files(const model::Cluster& cluster) {
-  Markdown files;
-  if (missing_gdnsd(cluster).empty()) files = "`gdnsd.conf` with `gdnsd.zone`";
-  if (missing_powerdns(cluster).empty()) files += files.empty() ? Markdown("`powerdns.zone`") : ", or `powerdns.zone`";
-  return files;
+  std::vector<Markdown> files;
+  if (missing_gdnsd(cluster).empty()) files.push_back(dns_md::gdnsd_files);
+  if (missing_powerdns(cluster).empty()) files.push_back(dns_md::powerdns_file);
+  return Markdown::join(files, ", or ");
 }
 
 Zone delegation(const geodns::DnsZone& zone) {
@@ -38,7 +40,7 @@ Zone delegation(const geodns::DnsZone& zone) {
 }
 
 Markdown warning_of(const std::optional<geodns::ProviderLimit>& limit) {
-  return limit ? Markdown("  Warning: {}.\n\n", limit->what) : Markdown();
+  return limit ? fill_in(dns_md::warning, "limit"_is(limit->what)) : Markdown();
 }
 
 /// "dns-shop-example-com". A deploy under the name of another plan's stack would replace that plan's records.
@@ -54,24 +56,15 @@ Markdown route53_way(const rules::Facts& facts) {
   // https://docs.aws.amazon.com/cli/latest/reference/cloudformation/deploy.html
   constexpr std::size_t kMostBytesWithoutBucket = 51200;
   const bool large = route53_template(facts).size() > kMostBytesWithoutBucket;
-  return Markdown(
-             "- Route 53, where the zone exists already{}:\n\n  ```sh\n  aws cloudformation deploy --stack-name {} "
-             "--template-file route53.json --parameter-overrides HostedZoneId=ITS-ID{}\n  ```\n\n  If a "
-             "CloudFormation stack such as `dns` already has these records, use its name, because a second stack "
-             "cannot create them.\n\n",
-             large ? Markdown(". The template has over 51,200 bytes, so it goes through an S3 bucket of yours") : "",
-             Markdown::of(cloudformation_stack(facts.cluster)), large ? Markdown(" --s3-bucket YOUR-BUCKET") : "") +
+  return fill_in(dns_md::cloudformation, "stack"_is(cloudformation_stack(facts.cluster)),
+                 "size"_is(large ? dns_md::large_template : Markdown()),
+                 "bucket"_is(large ? dns_md::bucket_option : Markdown())) +
          warning_of(geodns::route53_quota_exceeded(facts.cluster, *facts.dns));
 }
 
 Markdown bunny_way(const model::Cluster& cluster) {
-  return "- Bunny; then name its servers at your registrar:\n\n  ```sh\n  curl --fail-with-body "
-         "https://api.bunny.net/dnszone -H \"AccessKey: $KEY\" -H 'Content-Type: application/json' -d @bunny.json\n"
-         "  ```\n\n  This creates the zone, and cannot change it later. To take a load balancer out, switch off Record "
-         "Enabled for its records in Bunny's dashboard.\n\n  To publish a later `bunny.json`, run the script below "
-         "with bash in this folder. It updates or adds each record, and then deletes all other records that are routed "
-         "by location. `ZONE` is the `Id` in the answer to the first command.\n\n```bash\n" +
-         Markdown(embedded::update_bunny_sh::steps) + "```\n\n" + warning_of(geodns::bunny_check_differs(cluster));
+  const Markdown script = MarkdownLanguage::fenced("bash", embedded::update_bunny_sh::steps, 0);
+  return fill_in(dns_md::bunny, "script"_is(script)) + warning_of(geodns::bunny_check_differs(cluster));
 }
 
 /// `zone` is nullptr where no server of your own can have it.
@@ -79,20 +72,13 @@ Markdown ways_to_publish(const rules::Facts& facts, const geodns::DnsZone* zone)
   const model::Cluster& cluster = facts.cluster;
   Markdown text;
   if (const Markdown files = server_files(cluster); zone != nullptr && !files.empty())
-    text += Markdown(
-        "- DNS servers of your own: {}. The head of each file says where it goes.{} Then delegate the zone: add these "
-        "records to the zone around it, most often at your registrar:\n\n{}\n",
-        files,
-        cluster.dns->servers.empty() ? " The name servers below are load balancers: list them in `servers` under "
-                                       "`[dns]`, and `firewall.sh` opens port 53 "
-                                       "there."
-                                     : Markdown(),
-        MarkdownLanguage::fenced("text", delegation(*zone), 2));
+    text += fill_in(dns_md::own_servers, "files"_is(files),
+                    "servers"_is(cluster.dns->servers.empty() ? dns_md::unlisted_servers : Markdown()),
+                    "records"_is(MarkdownLanguage::fenced("text", delegation(*zone), 2)));
   if (missing_route53_json(cluster).empty()) text += route53_way(facts);
   if (missing_octodns_yaml(cluster).empty())
-    text += Markdown(
-        "- octoDNS: copy `octodns.yaml` into the folder of its YamlProvider as {}, and run `octodns-sync`.\n\n{}",
-        markdown_code(cluster.dns->zone + ".yaml"), warning_of(geodns::octodns_misses_route53(cluster, *facts.dns)));
+    text += fill_in(dns_md::octodns, "file"_is(markdown_code(cluster.dns->zone + ".yaml"))) +
+            warning_of(geodns::octodns_misses_route53(cluster, *facts.dns));
   if (missing_bunny_json(cluster).empty()) text += bunny_way(cluster);
   return text;
 }
@@ -122,10 +108,8 @@ Markdown unknown_providers(const model::Dns& dns) {
   Markdown text;
   for (const std::string& provider : dns.providers)
     if (geodns::known_provider(provider).empty())
-      text += Markdown(
-          "`providers` names {}, for which `plan` writes nothing: it knows {}. `dns.json` has the same answers for "
-          "your own tools.\n\n",
-          markdown_code(provider), Markdown::join(known, ", "));
+      text += fill_in(dns_md::unknown_provider, "provider"_is(markdown_code(provider)),
+                      "known"_is(Markdown::join(known, ", ")));
   return text;
 }
 
@@ -136,25 +120,22 @@ Markdown first_check(const model::Cluster& cluster, const geodns::DnsZone* zone)
       cluster.dns->names, [&](const std::string& name) { return name != cluster.dns->zone && !name.starts_with('*'); });
   const std::string& name = below == cluster.dns->names.end() ? cluster.dns->names.front() : *below;
   const std::string host = zone != nullptr ? checked_host(*zone) : name;
-  Shell commands("dig +short {}\n", host);
+  Shell commands = fill_in<Shell>(dns_md::ask, "host"_is(host)) + "\n";
   if (zone != nullptr && !server_files(cluster).empty()) {
     const auto country =
         std::ranges::find(zone->countries, sample_country, &std::pair<std::string_view, std::size_t>::first);
     const std::vector<std::size_t>& order = zone->orders[country->second];
     const geodns::NameServer& server = zone->servers.front();
-    commands += Shell("dig +short +subnet={} @{} {}    # as a client in France: {}\n", kSampleNetwork,
-                      Shell::of(server.address.empty() ? server.name : server.address), host,
-                      shell_comment(order.empty() ? "no answer" : zone->regions[order.front()].id));
+    commands +=
+        fill_in<Shell>(dns_md::ask_from_france, "network"_is(kSampleNetwork), "host"_is(host),
+                       "server"_is(server.address.empty() ? server.name : server.address),
+                       "region"_is(shell_comment(order.empty() ? "no answer" : zone->regions[order.front()].id)));
   }
-  return "Then ask. The answer is the load balancers that are nearest to you:\n\n" + markdown_commands(commands) + "\n";
+  return fill_in(dns_md::check, "commands"_is(markdown_commands(commands)));
 }
 
 Markdown maintenance(const model::Dns& dns) {
-  return Markdown(
-      "Before you stop a load balancer on purpose, take it out of DNS: give it `availability = \"drain\"` in the spec, "
-      "plan again, and publish the new file. Then wait for {} s, the TTL, and longer while requests still come: some "
-      "resolvers keep an answer for longer. Without this its clients get no answer for up to {:g} s.\n\n",
-      dns.ttl, dns.failover_s);
+  return fill_in(dns_md::maintenance, "ttl"_is(dns.ttl), "failover"_is(Markdown("{:g}", dns.failover_s)));
 }
 
 }  // namespace
@@ -166,14 +147,14 @@ Markdown dns_section(const rules::Facts& facts) {
   if (geodns::missing_zone(cluster).empty()) zone = geodns::make_zone(cluster, *facts.dns, facts.endpoints);
   const Markdown ways = ways_to_publish(facts, zone ? &*zone : nullptr);
   const std::vector<MissingFile> missing = missing_files(cluster);
-  Markdown text = "## Send clients to the load balancers\n\n";
+  Markdown text = dns_md::heading;
   const Markdown unknown = unknown_providers(*cluster.dns);
   if (ways.empty() && !unknown.empty()) return text + unknown;
   text += unknown;
-  if (ways.empty())
-    return missing.empty() ? "" : text + Markdown("DNS cannot lead to them yet: {}.\n\n", missing.front().why);
-  text += Markdown("Publish {} in one of these ways:\n\n", markdown_code(cluster.dns->zone)) + ways;
-  for (const MissingFile& each : missing) text += Markdown("There is no `{}`: {}.\n\n", each.file, each.why);
+  if (ways.empty()) return missing.empty() ? "" : text + fill_in(dns_md::impossible, "reason"_is(missing.front().why));
+  text += fill_in(dns_md::publish, "zone"_is(markdown_code(cluster.dns->zone))) + ways;
+  for (const MissingFile& each : missing)
+    text += fill_in(dns_md::missing_file, "file"_is(each.file), "reason"_is(each.why));
   return text + first_check(cluster, zone ? &*zone : nullptr) + maintenance(*cluster.dns);
 }
 

@@ -1,18 +1,20 @@
-#include "planner/output/emit/pins_step.hpp"
-
+// Writes the steps of NEXT.md that keep each service with its local data.
 #include <algorithm>
 #include <map>
 #include <set>
 
+#include "embedded/data.md.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/edits/file_edits/data_pins.hpp"
 #include "planner/input/stackfile/mere_pin.hpp"
-#include "planner/output/languages/markdown_text.hpp"
+#include "planner/output/emit/next_steps.hpp"
 #include "planner/output/report/steps/fix_lines.hpp"
 
 namespace planner::emit {
 namespace {
+
+namespace data_md = embedded::data_md;
 
 Markdown lines_for_missing_pins(const rules::Facts& facts) {
   const file_edits::WrittenInput input(facts);
@@ -20,14 +22,12 @@ Markdown lines_for_missing_pins(const rules::Facts& facts) {
   if (pins.services.empty()) return "";
   std::vector<std::string> names;
   for (const auto& [index, edit] : pins.services) names.push_back(facts.cluster.services[index].name);
-  Markdown text(
-      "   **Swarm may start {} on a node that lacks the data.** Add the pins below, and plan again. "
-      "If all nodes share a folder, list it as `shared` under `[stack]` instead.\n\n",
-      text::folded(names, 6));
+  Markdown text = fill_in(data_md::missing_pins, "services"_is(text::folded(names, 6)));
   for (const report::FixLines& snippet : report::lines_of(input, pins)) {
     std::string lines;
     for (const std::string& line : snippet.lines) lines += line + "\n";
-    text += Markdown("   {}\n\n{}\n", snippet.lead, MarkdownLanguage::fenced(Markdown::of(snippet.language), lines, 3));
+    text += fill_in(data_md::lines_of_pin, "place"_is(snippet.lead),
+                    "lines"_is(MarkdownLanguage::fenced(Markdown::of(snippet.language), lines, 3)));
   }
   return text;
 }
@@ -40,36 +40,29 @@ Markdown nodes_of_pins(const model::Cluster& cluster) {
         labels[node.id].push_back(key);
   Markdown text;
   for (const auto& [node, keys] : labels)
-    text += Markdown("   - {} gets {}.\n", markdown_code(node), text::enumerate(keys));
-  return text.empty() ? text : "   These labels pin services to the nodes of their data:\n\n" + text + "\n";
+    text += fill_in(data_md::labels_of_node, "node"_is(markdown_code(node)), "labels"_is(text::enumerate(keys)));
+  return text.empty() ? text : fill_in(data_md::pin_labels, "nodes"_is(text));
 }
 
 }  // namespace
 
-Markdown pins_step(const rules::Facts& facts, int number) {
+void add_pins_step(Guide& guide, const rules::Facts& facts) {
   const Markdown pins = lines_for_missing_pins(facts) + nodes_of_pins(facts.cluster);
-  if (pins.empty()) return "";
-  return Markdown(
-      "{}. Check where the data is.\n\n{}"
-      "   If swarmplan chose the node, it is a guess. To keep data that exists, name the machine that has it under "
-      "`[cluster.labels]`, and plan again. That machine must be a node of the Swarm, and `docker volume ls` there must "
-      "show the volumes as `STACK_VOLUME`.\n\n",
-      number, pins);
+  if (pins.empty()) return;
+  guide.add_step(data_md::pins);
+  guide.text += pins + data_md::guessed_node;
 }
 
-Markdown compose_down_step(const rules::Facts& facts, int number) {
+void add_compose_down_step(Guide& guide, const rules::Facts& facts) {
   const stackfile::DataPlaces places(facts.stack);
   std::set<std::string> projects;
   for (const model::Service& service : facts.cluster.services)
     if (!service.as_written && places.of(service).reach == stackfile::DataReach::node)
       projects.insert(text::lower_case(service.stack.empty() ? facts.cluster.name : service.stack));
-  if (facts.cluster.compose.empty() || projects.empty()) return "";
+  if (facts.cluster.compose.empty() || projects.empty()) return;
   Shell commands;
   for (const std::string& project : projects) commands += Shell("docker compose -p {} down\n", project);
-  return Markdown(
-      "{}. If Compose still runs this project, back up its data. Then stop it on that machine, so that "
-      "no two containers write to one volume. Do not add `--volumes`, which deletes the data:\n\n{}\n",
-      number, markdown_commands(commands, 1));
+  guide.add_step(data_md::stop_compose, "commands"_is(markdown_commands(commands, 1)));
 }
 
 }  // namespace planner::emit

@@ -1,19 +1,21 @@
-// Swarm creates no folder for a bind mount, mounts no file system on a node, and installs no volume plugin. It rejects
-// the tasks that need one.
-#include "planner/output/emit/preparation_step.hpp"
-
+// Writes the steps of NEXT.md for what no script prepares. Swarm creates no folder for a bind mount, mounts no file
+// system on a node, and installs no volume plugin. It rejects the tasks that need one.
 #include <map>
 #include <set>
 
+#include "embedded/data.md.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/kept_data.hpp"
 #include "planner/input/stackfile/read_service.hpp"
-#include "planner/output/languages/markdown_text.hpp"
+#include "planner/output/emit/next_steps.hpp"
 #include "planner/output/report/story/application_words.hpp"
+#include "planner/rules/rule.hpp"
 
 namespace planner::emit {
 namespace {
+
+namespace data_md = embedded::data_md;
 
 /// Each map leads from the name of a prerequisite to the services that need it.
 struct MountNeeds {
@@ -43,25 +45,21 @@ MountNeeds mount_needs_of(const stackfile::Stack& stack) {
   return needs;
 }
 
-Markdown items_of(const MountNeeds::ServicesByThing& things, const Markdown& before, const Markdown& after) {
+template <class Part>
+Markdown items_of(const MountNeeds::ServicesByThing& things, Part item) {
   Markdown text;
   for (const auto& [thing, services] : things)
-    text += Markdown("   - {} {} {} every node that may run {}.\n", before, markdown_code(text::visible_text(thing)),
-                     after, text::enumerate({services.begin(), services.end()}));
+    text += fill_in(item, "name"_is(markdown_code(text::visible_text(thing))),
+                    "services"_is(text::enumerate({services.begin(), services.end()})));
   return text;
 }
 
 Markdown mount_items(const stackfile::Stack& stack) {
   const MountNeeds needs = mount_needs_of(stack);
-  return items_of(needs.shared_roots, "Mount the shared storage at", "before Docker starts, on") +
-         items_of(needs.network_paths, "Mount the network storage that has", "before Docker starts, on") +
-         items_of(needs.paths, "The path", "must exist on") +
-         (needs.paths.empty() ? Markdown()
-                              : "   - `swarmplan deploy --check` prints the commands that copy or create these paths "
-                                "on their nodes.\n") +
-         items_of(needs.servers, "The file server", "must export its folder to") +
-         items_of(needs.drivers, "Install the volume driver", "on") +
-         items_of(needs.external_volumes, "Create the external volume", "on");
+  return items_of(needs.shared_roots, data_md::shared_root) + items_of(needs.network_paths, data_md::network_path) +
+         items_of(needs.paths, data_md::path) + (needs.paths.empty() ? Markdown() : data_md::create_paths) +
+         items_of(needs.servers, data_md::file_server) + items_of(needs.drivers, data_md::volume_driver) +
+         items_of(needs.external_volumes, data_md::external_volume);
 }
 
 Markdown network_items(const stackfile::Stack& stack) {
@@ -70,8 +68,8 @@ Markdown network_items(const stackfile::Stack& stack) {
     const stackfile::StackObject network = stackfile::read_object(entry);
     const std::string name = text::visible_text(network.name.is_given() ? *network.name : network.key);
     if (network.external && name != "host" && name != "bridge" && name != "none")
-      text += Markdown("   - Create the external network, unless another stack does: {}\n",
-                       markdown_code(Shell("docker network create --driver overlay {}", name).text()));
+      text += fill_in(data_md::external_network,
+                      "command"_is(markdown_code(Shell("docker network create --driver overlay {}", name))));
   }
   return text;
 }
@@ -80,39 +78,37 @@ Markdown image_items(const stackfile::Stack& stack) {
   MountNeeds::ServicesByThing images;
   for (const model::Service& service : stack.services)
     if (service.built) images[*service.image].insert(service.declared_name());
-  if (images.empty()) return "";
-  return items_of(images, "Build the image", "and push it to a registry, or load it on") +
-         "   - A deploy builds nothing. `docker compose build --push` builds and pushes the images that a Compose file "
-         "names. A name without a registry means Docker Hub.\n";
+  return images.empty() ? Markdown() : items_of(images, data_md::image) + data_md::build_images;
 }
 
 Markdown condition_items(const rules::Facts& facts) {
   if (!report::has_application(facts.cluster)) return "";
   Markdown text;
   for (const std::string& clause : report::condition_clauses(facts.cluster, facts.application))
-    text += Markdown("   - The report holds only if {}.\n", markdown_sentence(clause));
+    text += fill_in(data_md::condition, "condition"_is(markdown_sentence(clause)));
   return text;
 }
 
 }  // namespace
 
-Markdown ports_step(std::span<const text::Finding> findings, int number) {
+void add_ports_step(Guide& guide, std::span<const text::Finding> findings) {
   Markdown items;
   for (const text::Finding& finding : findings) {
-    if (finding.rule != "only-port-dropped") continue;
+    if (rules::id_of(finding) != rules::RuleId::only_port_dropped) continue;
     const std::size_t end = finding.help.find('\n');
-    items += Markdown("   {}. To fix that, {}\n\n{}\n", markdown_sentence(finding.message),
-                      markdown_sentence(finding.help.substr(0, end)),
-                      MarkdownLanguage::fenced("toml", finding.help.substr(end + 1) + "\n", 3));
+    items += fill_in(data_md::port, "problem"_is(markdown_sentence(finding.message)),
+                     "fix"_is(markdown_sentence(finding.help.substr(0, end))),
+                     "lines"_is(MarkdownLanguage::fenced("toml", finding.help.substr(end + 1) + "\n", 3)));
   }
-  return items.empty() ? Markdown() : Markdown("{}. Publish a port:\n\n{}", number, items);
+  if (items.empty()) return;
+  guide.add_step(data_md::ports);
+  guide.text += items;
 }
 
-Markdown preparation_step(const rules::Facts& facts, int number) {
+void add_preparation_step(Guide& guide, const rules::Facts& facts) {
   const Markdown items =
       image_items(facts.stack) + mount_items(facts.stack) + network_items(facts.stack) + condition_items(facts);
-  if (items.empty()) return "";
-  return Markdown("{}. Prepare these by hand:\n\n{}\n", number, items);
+  if (!items.empty()) guide.add_step(data_md::preparation, "items"_is(items));
 }
 
 }  // namespace planner::emit

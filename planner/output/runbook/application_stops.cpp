@@ -1,21 +1,24 @@
 // tests/engines/operation/tasks_of_manual.py moves a pinned service as these steps say.
 #include "planner/output/runbook/application_stops.hpp"
 
+#include "embedded/outages.md.hpp"
 #include "planner/analysis/application/part_words.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/output/runbook/runbook_headings.hpp"
 #include "planner/output/runbook/runbook_steps.hpp"
 
 namespace planner::runbook {
 namespace {
 
+namespace outages_md = embedded::outages_md;
+
 Markdown row_of(const application::Weakness& weak) {
   constexpr std::size_t kMostNamed = 3;
   const application::Part& part = *weak.hit.part;
-  const std::string lost = weak.hit.outcome.by_choice()    ? "the " + weak.level + " that runs it"
+  const std::string lost = weak.hit.outcome.by_choice() ? plain_text(outages_md::its_own_domain, "level"_is(weak.level))
                            : weak.lost.size() > kMostNamed ? text::folded(weak.lost, kMostNamed)
                                                            : text::join(weak.lost, " or ");
-  return {"| {} | {} | {} |\n", application::part_name(part), lost, application::why_it_stops(weak.hit)};
+  return fill_in(outages_md::stopping_part, "part"_is(application::part_name(part)), "loss"_is(lost),
+                 "reason"_is(application::why_it_stops(weak.hit)));
 }
 
 /// Says which kinds of parts stop.
@@ -36,32 +39,17 @@ struct Stopping {
 };
 
 Markdown steps_for_services(const Stopping& stopping) {
-  const Host leader{"LEADER", ""};
   RunbookSteps steps;
-  steps.add("Find what is down.",
-            " LEADER is any manager that is up:", on(leader, "docker node ls") + on(leader, "docker service ls"));
-  if (stopping.unpinned)
-    steps.add("Find the services that ran on the failed node.",
-              " That node still has their data:", on(leader, "docker node ps NODE"));
-  if (stopping.unpinned)
-    steps.add("Stop each of them that has local data and no pin.",
-              " Swarm has started it on another node without its data, and clients must not write to it:",
-              on(leader, "docker service scale SERVICE=0"));
-  steps.add("Start the node, or repair its network.", "");
-  if (stopping.unpinned)
-    steps.add("Pin each service that you stopped",
-              " to the node that failed. `NEXT.md` has the lines, but you must replace the host name in them. Plan "
-              "again, and then run:",
-              "./labels.sh\n./deploy.sh\n");
-  steps.add("If a service still has no task", ", restart it:", on(leader, "docker service update --force SERVICE"));
-  if (stopping.without_volume)
-    steps.add("If a database has no volume", ", its data is lost. Give it a volume, and restore your backup.");
-  if (stopping.pinned)
-    steps.add("If the node of a pinned service never comes back",
-              ", remove it. A manager needs `docker node demote NODE` first. Restore your backup on another node, into "
-              "a volume or folder of the same name. Move the pin or its label to that node, remove the lost node from "
-              "the spec, and plan again:",
-              on(leader, "docker node rm --force NODE") + "./labels.sh\n./deploy.sh --allow data:SERVICE\n");
+  steps.add(outages_md::find_nodes);
+  if (stopping.unpinned) {
+    steps.add(outages_md::find_services);
+    steps.add(outages_md::stop_unpinned);
+  }
+  steps.add(outages_md::start_node);
+  if (stopping.unpinned) steps.add(outages_md::pin);
+  steps.add(outages_md::restart_service);
+  if (stopping.without_volume) steps.add(outages_md::add_volume);
+  if (stopping.pinned) steps.add(outages_md::move_pin);
   return steps.text();
 }
 
@@ -78,12 +66,9 @@ Markdown application_stops(const rules::Facts& facts) {
     stopping.add(*weak.hit.part);
   }
   if (count == 0) return "";
-  if (count > kMostRows) rows += Markdown("| and {} more | | |\n", count - kMostRows);
-  Markdown text("## {}\n\n| what stops | if this fails | why |\n| --- | --- | --- |\n{}\n", kApplicationStops, rows);
-  if (stopping.other)
-    text +=
-        "For a cluster, a load balancer or a service outside the Swarm, start its machines first. Then follow its own "
-        "manual, such as the `OPERATIONS.md` of a recipe.\n\n";
+  if (count > kMostRows) rows += fill_in(outages_md::more_parts, "count"_is(count - kMostRows));
+  Markdown text = fill_in(outages_md::application_stops, "rows"_is(rows));
+  if (stopping.other) text += outages_md::other_parts;
   return stopping.service ? text + steps_for_services(stopping) : text;
 }
 

@@ -8,9 +8,11 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "embedded/no_leader.md.hpp"
 #include "planner/base/docker/address.hpp"
 #include "planner/base/docker/engine_facts.hpp"
 #include "planner/base/docker/membership.hpp"
+#include "planner/base/docker/template.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/layout/place_names.hpp"
 #include "planner/output/languages/languages.hpp"
@@ -23,43 +25,44 @@
 namespace planner::runbook {
 namespace {
 
+namespace no_leader_md = embedded::no_leader_md;
+
 /// A manager that is alone elects itself, so a list of one is not complete.
 bool knows_managers(const live::NoLeader& lost) { return lost.managers.size() > 1; }
 
 int managers_needed(const live::NoLeader& lost) { return quorum::majority_of(static_cast<int>(lost.managers.size())); }
 
-report::Section leaderless_verdict(const live::NoLeader& lost, bool observed) {
-  const char* const effect = "Containers keep serving. Nothing is restarted, moved, scaled or deployed.";
-  const char* const cause = "No more than half of the managers are up and connected to each other.";
-  if (!observed)
-    return {
-        "",
-        {report::plain(fmt::format("The quorum is lost if `docker node ls` on a manager says \"The swarm does not have "
-                                   "a leader\", or ends with \"context deadline exceeded\". {} {}",
-                                   cause, effect))}};
+/// Adds the paragraph of a part, and its commands. `marker` is the number of a step, or empty.
+template <class Part, class... Values>
+void add_paragraph(report::Section& section, const std::string& marker, Part part, const Values&... values) {
+  section.blocks.emplace_back(report::Paragraph{plain_text(words_of_step(part), values...), "", marker, 0});
+  for (std::string& line : docker::split_template(plain_text(commands_of_step(part), values...), '\n'))
+    if (!line.empty()) section.blocks.emplace_back(report::Command{std::move(line), 0});
+}
+
+report::Paragraph leaderless_verdict(const live::NoLeader& lost, bool observed) {
+  const auto cause = "cause"_is(no_leader_md::cause.text);
+  const auto effect = "effect"_is(no_leader_md::effect.text);
+  if (!observed) return report::plain(plain_text(no_leader_md::signs, cause, effect));
   if (lost.only_deadline)
-    return {"",
-            {report::Paragraph{fmt::format("no leader has answered in time. {}", effect),
-                               "THE QUORUM IS PROBABLY LOST:", "", 0}}};
-  return {
-      "",
-      {report::Paragraph{fmt::format("this Swarm has no leader. {} {}", cause, effect), "THE QUORUM IS LOST:", "", 0}}};
+    return {plain_text(no_leader_md::no_answer, effect), plain_text(no_leader_md::probably_lost), "", 0};
+  return {plain_text(no_leader_md::no_leader, cause, effect), plain_text(no_leader_md::lost), "", 0};
 }
 
 report::Section known_managers(const live::NoLeader& lost) {
   constexpr std::size_t kManagersListed = 30;
-  if (lost.managers.empty())
-    return {"",
-            {report::plain("More than half of the managers must be up, for example 2 of 3, 3 of 4, or 3 of 5. A dead "
-                           "manager counts until it is demoted. To see which managers a node knows, run there:"),
-             report::Command{"docker info | swarmplan report -", 0}}};
-  const std::string source = lost.seen_on.empty() ? "The last list of nodes has" : lost.seen_on + " knows";
-  report::Section section{
-      "",
-      {report::plain(knows_managers(lost)
-                         ? fmt::format("{} {} managers, and {} of them must be up:", source, lost.managers.size(),
-                                       managers_needed(lost))
-                         : source + " only one manager. There must be more, and more than half of them must be up:")}};
+  report::Section section;
+  if (lost.managers.empty()) {
+    add_paragraph(section, "", no_leader_md::unknown_managers);
+    return section;
+  }
+  const auto source = "source"_is(lost.seen_on.empty() ? plain_text(no_leader_md::list_has)
+                                                       : plain_text(no_leader_md::node_knows, "node"_is(lost.seen_on)));
+  if (knows_managers(lost))
+    add_paragraph(section, "", no_leader_md::several_managers, source, "count"_is(lost.managers.size()),
+                  "needed"_is(managers_needed(lost)));
+  else
+    add_paragraph(section, "", no_leader_md::one_manager, source);
   std::set<std::string_view> endpoints;
   std::vector<std::string> twice;
   report::Table table{{"manager", "address"}, {}, {}};
@@ -71,17 +74,9 @@ report::Section known_managers(const live::NoLeader& lost) {
   }
   section.blocks.emplace_back(std::move(table));
   if (lost.managers.size() > kManagersListed)
-    section.blocks.emplace_back(report::plain(fmt::format("And {} more.", lost.managers.size() - kManagersListed)));
-  if (!twice.empty())
-    section.blocks.emplace_back(report::plain(fmt::format(
-        "{} is listed more than once: that machine has joined again, and its stale node counts but never votes. When "
-        "there is a leader again, see swarmplan explain manager-replaced.",
-        text::enumerate(twice))));
-  section.blocks.emplace_back(
-      report::plain(lost.seen_on.empty()
-                        ? "The list may be out of date; docker info on a manager shows which managers it knows."
-                        : "The list is what this node remembers, and may be out of date: compare it with docker info "
-                          "on the other managers."));
+    add_paragraph(section, "", no_leader_md::more_managers, "count"_is(lost.managers.size() - kManagersListed));
+  if (!twice.empty()) add_paragraph(section, "", no_leader_md::listed_twice, "addresses"_is(text::enumerate(twice)));
+  add_paragraph(section, "", lost.seen_on.empty() ? no_leader_md::old_list : no_leader_md::old_memory);
   return section;
 }
 
@@ -90,68 +85,44 @@ struct NumberedSteps {
   std::vector<report::Section> sections;
   int last = 0;
 
-  void add(std::string words, std::string command = {}) {
-    sections.back().blocks.emplace_back(report::Paragraph{std::move(words), "", fmt::format("{}.", ++last), 0});
-    if (!command.empty()) sections.back().blocks.emplace_back(report::Command{std::move(command), 0});
+  template <class Part, class... Values>
+  void add(Part part, const Values&... values) {
+    add_paragraph(sections.back(), fmt::format("{}.", ++last), part, values...);
   }
 };
 
 void add_return(const live::NoLeader& lost, NumberedSteps& steps) {
-  steps.sections.push_back({"First bring managers back: this loses nothing", {}});
-  steps.add(
-      "Run `docker node ls` on every manager that you can reach; an election may take a minute. If one of them lists "
-      "the nodes, the Swarm works there and the others are only cut off: repair the network, and force nothing.");
-  steps.add(
-      fmt::format("Start the managers that are down, and open port 2377/tcp between all of them. The quorum returns "
-                  "by itself as soon as {} are up. Do not run `docker swarm leave` on a manager, and do not delete "
-                  "/var/lib/docker/swarm: that manager would never vote again.",
-                  knows_managers(lost) ? std::to_string(managers_needed(lost)) : "more than half"));
-  steps.add(
-      "If a manager runs and does not count, check that it has its old address and free disk space, and ask it for the "
-      "reason. If it is locked, run `docker swarm unlock` there.",
-      "docker info --format '{{.Swarm.LocalNodeState}} {{.Swarm.Error}}'");
+  steps.sections.push_back({plain_text(no_leader_md::bring_back), {}});
+  steps.add(no_leader_md::find_leader);
+  steps.add(no_leader_md::start_managers, "needed"_is(knows_managers(lost) ? std::to_string(managers_needed(lost))
+                                                                           : plain_text(no_leader_md::any_majority)));
+  steps.add(no_leader_md::find_reason);
 }
 
 void add_last_resort(const live::NoLeader& lost, NumberedSteps& steps) {
-  steps.sections.push_back(
-      {"Only if too few managers can ever return: one takes over",
-       {report::plain("This keeps services, secrets and the list of nodes as that one manager has them; changes that "
-                      "it has missed are lost. It is then the only manager, and tasks may restart. Never do it on two "
-                      "managers, or while the others may still run: there would be two Swarms.")}});
-  steps.add("Switch off the managers that you give up, so that none returns by itself.");
-  steps.add(
-      "Choose ONE manager that is left, and run there the command below. It must print 0: otherwise the Swarm is "
-      "autolocked, no manager can take over, and only a backup made without the lock or a new Swarm helps.",
-      kCountLockedKeys);
-  steps.add(fmt::format("On Docker before {}, restart docker on the other managers that are left.",
-                        docker::over_since(docker::engine_fact("promotion-asks-dead-manager"))));
+  steps.sections.push_back({plain_text(no_leader_md::last_resort), {}});
+  add_paragraph(steps.sections.back(), "", no_leader_md::risks);
+  steps.add(no_leader_md::power_off);
+  steps.add(no_leader_md::check_lock, "count_locked_keys"_is(kCountLockedKeys));
+  steps.add(no_leader_md::restart_survivors,
+            "release"_is(docker::over_since(docker::engine_fact("promotion-asks-dead-manager"))));
   const bool has_address = layout::is_address(lost.address);
-  steps.add(
-      fmt::format("On the chosen manager, copy the state, take over, and restart docker. {}:",
-                  has_address
-                      ? lost.address + " is right only on the node that was asked; on another one write its own address"
-                      : "Write its address in place of ITS-IP"),
-      "sudo cp -a /var/lib/docker/swarm /var/lib/docker/swarm.before");
-  steps.sections.back().blocks.emplace_back(report::Command{docker::force_command(has_address ? lost.address : ""), 0});
-  steps.sections.back().blocks.emplace_back(report::Command{"sudo systemctl restart docker", 0});
-  steps.add("When `docker node ls` shows it as Leader, remove each dead node:", "docker node rm --force NODE");
-  steps.add(
-      fmt::format("The other managers that are left join again by themselves. After two minutes each must print "
-                  "{}; if it prints {}, restart docker there. Then promote workers, one at a time, until there are "
-                  "3 or 5 managers.",
-                  docker::kWorkingManager, docker::kCountedManager),
-      fmt::format("docker info --format '{}'", docker::kMembershipFormat));
+  const std::string address = has_address ? plain_text(no_leader_md::known_address, "address"_is(lost.address))
+                                          : plain_text(no_leader_md::unknown_address);
+  steps.add(no_leader_md::take_over, "address"_is(address),
+            "take_over"_is(docker::force_command(has_address ? lost.address : "")));
+  steps.add(no_leader_md::remove_nodes);
+  steps.add(no_leader_md::check_survivors, "working_manager"_is(docker::kWorkingManager),
+            "counted_manager"_is(docker::kCountedManager), "membership"_is(docker::kMembershipFormat));
 }
 
 report::Story no_leader_story(const std::optional<live::NoLeader>& observed, int columns) {
   const live::NoLeader lost = observed.value_or(live::NoLeader());
-  NumberedSteps steps{{leaderless_verdict(lost, observed.has_value()), known_managers(lost)}};
+  const report::Section verdict{"", {leaderless_verdict(lost, observed.has_value())}};
+  NumberedSteps steps{{verdict, known_managers(lost)}};
   add_return(lost, steps);
   add_last_resort(lost, steps);
-  steps.sections.push_back(
-      {"",
-       {report::plain("The runbook that swarmplan plan writes has these steps for your hosts, and those for "
-                      "autolocked Swarms and expired certificates.")}});
+  add_paragraph(steps.sections.emplace_back(), "", no_leader_md::see_runbook);
   return {"quorum-lost", "what to do", "any Swarm", std::move(steps.sections), columns};
 }
 

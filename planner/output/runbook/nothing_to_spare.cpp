@@ -1,19 +1,17 @@
 // The runbook for a loss that keeps the quorum and leaves no manager to spare.
 // Tried on real engines: docs/rehearsal.md. Docker: https://docs.docker.com/engine/swarm/admin_guide/
-#include <fmt/format.h>
-
 #include <utility>
 #include <vector>
 
-#include "planner/base/docker/membership.hpp"
+#include "embedded/outages.md.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/output/languages/markdown_text.hpp"
-#include "planner/output/runbook/quorum_lost.hpp"
 #include "planner/output/runbook/runbook_headings.hpp"
 #include "planner/output/runbook/runbook_steps.hpp"
 
 namespace planner::runbook {
 namespace {
+
+namespace outages_md = embedded::outages_md;
 
 constexpr std::size_t kNamedAtMost = 200;
 
@@ -28,22 +26,26 @@ std::vector<std::pair<std::string, std::vector<std::string>>> tight_losses(const
       if (domain.level == level && each.managers > 0 && each.side == quorum.majority)
         names.push_back("`" + domain.id + "`");
     }
-    if (level == "node" && quorum.tolerated == 1) names.emplace_back("any manager");
+    if (level == "node" && quorum.tolerated == 1) names.push_back(plain_text(outages_md::any_manager));
     if (!names.empty()) losses.emplace_back(level, std::move(names));
   }
   return losses;
 }
 
-void add_replacement(RunbookSteps& steps, const model::Cluster& cluster) {
-  const Host host{"HOST", ""};
-  const bool autolock = cluster.autolock;
+RunbookSteps steps_to_regain_managers(const model::Cluster& cluster) {
+  RunbookSteps steps;
+  steps.add(outages_md::stop_nothing);
+  steps.add(outages_md::find_managers);
+  steps.add(cluster.autolock ? outages_md::start_locked_managers : outages_md::start_managers);
+  steps.add(outages_md::demote_dead);
+  steps.add(outages_md::remove_dead);
   add_promotion(steps, cluster);
-  steps.add("Wait until it works", Markdown(", two minutes at most. It must print `{}`:", docker::kWorkingManager),
-            membership_check(host), {.expected = std::string(docker::kWorkingManager), .waits = true});
-  steps.add(Markdown("If it prints `{}`", docker::kCountedManager),
-            autolock ? ", restart docker there, and unlock it:" : Markdown(", restart docker there:"),
-            on(host, "sudo systemctl restart docker") + (autolock ? Shell(kUnlockHost) : ""),
-            {.only_if = std::string(docker::kCountedManager)});
+  steps.add(outages_md::wait_for_promoted, wait_for(docker::kWorkingManager));
+  steps.add(cluster.autolock ? outages_md::restart_and_unlock_promoted : outages_md::restart_promoted,
+            only_after(docker::kCountedManager));
+  steps.add(outages_md::hosts_replaced);
+  add_way_back(steps, cluster);
+  return steps;
 }
 
 }  // namespace
@@ -55,28 +57,13 @@ Runbook nothing_to_spare(const model::Cluster& cluster, const quorum::Quorum& qu
   Markdown list;
   for (const auto& [level, names] : losses) {
     levels.push_back("one " + level);
-    list += Markdown("- {}: {}\n", level, markdown_sentence(text::folded(names, kNamedAtMost)));
+    list += fill_in(outages_md::losses_of_level, "level"_is(level),
+                    "domains"_is(markdown_sentence(text::folded(names, kNamedAtMost))));
   }
-  const Host leader{"LEADER", ""};
-  RunbookSteps steps;
-  steps.add("Stop nothing else.", " Do not restart, drain or upgrade a manager until all are back.");
-  steps.add("Find the missing managers.", " LEADER is any manager that is up. Missing ones show as Unreachable:",
-            on(leader, "docker node ls"));
-  steps.add("Start them, or repair the link.",
-            cluster.autolock ? " Each manager that starts asks for the unlock key, and counts only when it has it: "
-                               "`docker swarm unlock`. Nothing is lost."
-                             : Markdown(" They return by themselves, with nothing lost."));
-  steps.add("Only if a manager never comes back", ", demote it. DEAD is its host name. Do this for one manager at a time:",
-            on(leader, "docker node demote DEAD"));
-  steps.add("Remove it", ", and each other NODE that never comes back:", on(leader, "docker node rm --force NODE"));
-  add_replacement(steps, cluster);
-  steps.add("When you have replaced the hosts", " with new ones of the same names, continue:");
-  add_way_back(steps, cluster);
-  return steps.section(
-      kNothingToSpare,
-      Markdown("## {}\n\nAfter the loss of {}, the Swarm still has a leader, with {} of {} managers. If one more "
-               "manager fails, see \"{}\". This applies to the loss of:\n\n{}\n",
-               kNothingToSpare, text::join(levels, " or "), quorum.majority, quorum.managers, kNoLeader, list));
+  const Markdown lead =
+      fill_in(outages_md::nothing_to_spare, "levels"_is(text::join(levels, " or ")), "majority"_is(quorum.majority),
+              "managers"_is(quorum.managers), "no_leader"_is(kNoLeader), "losses"_is(list));
+  return steps_to_regain_managers(cluster).section(kNothingToSpare, lead);
 }
 
 }  // namespace planner::runbook

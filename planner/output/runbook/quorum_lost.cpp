@@ -2,73 +2,63 @@
 // https://docs.docker.com/engine/swarm/admin_guide/#recover-from-losing-the-quorum
 #include "planner/output/runbook/quorum_lost.hpp"
 
-#include <fmt/format.h>
-
+#include "embedded/quorum_lost.md.hpp"
 #include "planner/analysis/failure/forecast.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/output/languages/languages.hpp"
-#include "planner/output/languages/markdown_text.hpp"
 #include "planner/output/report/moves/rebalance_formats.hpp"
 #include "planner/output/report/story/outlook.hpp"
-#include "planner/output/runbook/runbook_headings.hpp"
 #include "planner/output/runbook/runbook_steps.hpp"
 
 namespace planner::runbook {
 namespace {
 
+namespace quorum_lost_md = embedded::quorum_lost_md;
+
 constexpr std::size_t kManagersAtMost = 200;
 
 Markdown signs(const quorum::Quorum& quorum) {
-  return Markdown(
-      "## {}\n\n"
-      "Signs: `docker node ls` on a manager says \"The swarm does not have a leader. It's possible that too few "
-      "managers are online.\", or a command ends with \"context deadline exceeded\". {} Containers keep running, "
-      "but Swarm cannot restart, move, scale or deploy anything.\n\n",
-      kNoLeader,
-      quorum.managers == 1
-          ? Markdown("The only manager is down.")
-          : Markdown("Fewer than {} of {} managers are up and see each other.", quorum.majority, quorum.managers));
+  const Markdown cause = quorum.managers == 1 ? quorum_lost_md::only_manager_down
+                                              : fill_in(quorum_lost_md::too_few_up, "majority"_is(quorum.majority),
+                                                        "managers"_is(quorum.managers));
+  return fill_in(quorum_lost_md::signs, "cause"_is(cause));
 }
 
-Markdown start_first(const report::Outlook& outlook) {
-  const quorum::Quorum& quorum = outlook.quorum;
-  const bool single = quorum.managers == 1;
-  Markdown text =
-      single
-          ? Markdown(
-                "### 1. Start the manager first\n\nThe quorum is back, with nothing lost, as soon as it is up:\n\n")
-          : Markdown(
-                "### 1. Start managers first\n\nThe quorum is back, with nothing lost, as soon as {} managers are up "
-                "and see each other. If the network is partitioned, repair it. If hosts are down, start any of them:\n\n",
-                quorum.majority);
+Markdown managers_to_start(const report::Outlook& outlook) {
+  Markdown text;
   for (const report::Case& each : outlook.cases)
-    if (!single)
-      text += Markdown("- Without {}, {} left: start {} of its {}.\n", markdown_code(each.id),
-                       text::counted(each.left, "manager") + (each.left == 1 ? " is" : " are"), each.need,
-                       each.managers.size());
-  if (!single && !outlook.cases.empty()) text += "\n";
+    text += fill_in(quorum_lost_md::managers_to_start, "domain"_is(markdown_code(each.id)),
+                    "left"_is(text::counted(each.left, "manager")), "are"_is(each.left == 1 ? "is" : "are"),
+                    "needed"_is(each.need), "lost"_is(each.managers.size()));
+  return text.empty() ? text : text + "\n";
+}
+
+Markdown start_first(const report::Outlook& outlook, int number) {
+  const bool single = outlook.quorum.managers == 1;
+  Markdown text =
+      single ? fill_in(quorum_lost_md::start_only_manager, "number"_is(number))
+             : fill_in(quorum_lost_md::start_managers, "number"_is(number), "majority"_is(outlook.quorum.majority)) +
+                   managers_to_start(outlook);
   if (outlook.cluster.autolock)
-    text += Markdown("{} asks for the unlock key when it has started: `docker swarm unlock`. It counts only then.\n\n",
-                     single ? "It" : "Each of them");
+    text += fill_in(quorum_lost_md::unlock_after_start, "each"_is(single ? "It" : "Each of them"));
   return text;
 }
 
 Markdown manager_table(const model::Topology& topology) {
-  Markdown text = "| location | manager | address |\n| --- | --- | --- |\n";
+  Markdown rows;
   const std::vector<model::NodeIndex> managers = model::managers_of(topology);
   for (std::size_t i = 0; i < managers.size() && i < kManagersAtMost; ++i) {
     const model::Node& node = topology.nodes[managers[i]];
     const model::Place& place = topology.places[model::place_of(topology, managers[i])];
-    text += Markdown("| {} | {} | {} |\n", Markdown::of(place.id), Markdown::of(node.id),
-                     node.address.empty() ? "not in the spec" : Markdown::of(node.address));
+    rows += fill_in(quorum_lost_md::manager, "location"_is(place.id), "name"_is(node.id),
+                    "address"_is(node.address.empty() ? quorum_lost_md::no_address : Markdown::of(node.address)));
   }
-  if (managers.size() > kManagersAtMost) text += Markdown("| and {} more | | |\n", managers.size() - kManagersAtMost);
-  return text + "\n";
+  if (managers.size() > kManagersAtMost)
+    rows += fill_in(quorum_lost_md::more_managers, "count"_is(managers.size() - kManagersAtMost));
+  return fill_in(quorum_lost_md::managers, "rows"_is(rows));
 }
 
 /// Only services with several tasks that may move: one task is even, and data does not move with it.
-Markdown even_out(int step, const model::Cluster& cluster, const stackfile::Stack& stack) {
-  Markdown text = Markdown("### {}. Rebalance the tasks\n\n", step);
+Markdown rebalance(const model::Cluster& cluster, const stackfile::Stack& stack, int number) {
   Shell commands;
   std::vector<std::string> held, members;
   bool changes_order = false;
@@ -83,34 +73,46 @@ Markdown even_out(int step, const model::Cluster& cluster, const stackfile::Stac
     commands += report::force_update_command(update) + "\n";
     changes_order = changes_order || update.changes_order;
   }
-  if (stack.services.empty()) commands = "docker service update --force SERVICE\n";
-  if (commands.empty())
-    text += "Nothing to do: no service has several tasks that may move.\n";
-  else
-    text += Markdown("Swarm does not move tasks back by itself. When all nodes are up, run:\n\n{}",
-                     markdown_commands(commands));
+  if (stack.services.empty()) commands = fill_in<Shell>(quorum_lost_md::force_any_update);
+  Markdown text = fill_in(quorum_lost_md::rebalance, "number"_is(number));
+  text += commands.empty() ? quorum_lost_md::nothing_to_move
+                           : fill_in(quorum_lost_md::force_updates) + markdown_commands(commands);
   if (!held.empty())
-    text += Markdown("\nDo not force an update of {}: a task that moves to another node leaves its data behind.\n",
-                     markdown_sentence(text::enumerate(held)));
+    text += fill_in(quorum_lost_md::leaves_data, "services"_is(markdown_sentence(text::enumerate(held))));
   if (!members.empty())
-    text += Markdown("\nDo not force an update of {}: it restarts the members of a data quorum, which may stop.\n",
-                     markdown_sentence(text::enumerate(members)));
-  if (changes_order)
-    text +=
-        "\nThese updates stop the old task first: otherwise Swarm counts it when it places the new one, and the spread "
-        "may stay uneven. The next deploy restores the order.\n";
+    text += fill_in(quorum_lost_md::restarts_members, "services"_is(markdown_sentence(text::enumerate(members))));
+  if (changes_order) text += quorum_lost_md::stop_first;
   return text;
 }
 
 }  // namespace
 
+StepNumbers number_steps(bool with_takeover) {
+  StepNumbers numbers;
+  int last = 0;
+  numbers.start_managers = ++last;
+  numbers.last_resort = ++last;
+  if (with_takeover) {
+    numbers.fix_manager = ++last;
+    numbers.replace_dead = ++last;
+    numbers.check_services = ++last;
+    numbers.new_hosts = ++last;
+  }
+  numbers.uncounted = ++last;
+  numbers.rebalance = ++last;
+  // The steps for any loss refer to a step that repairs a manager, and this is then the only one.
+  if (!with_takeover) numbers.fix_manager = numbers.uncounted;
+  return numbers;
+}
+
 Runbook quorum_lost_runbook(const rules::Facts& facts) {
   const report::Outlook outlook = report::outlook_of(facts.cluster, *facts.quorum);
-  const bool recovers = can_take_over(outlook);
-  return Runbook{signs(outlook.quorum) + start_first(outlook) + manager_table(facts.cluster.topology)} +
-         lost_for_good(outlook) + (recovers ? after_takeover(facts, outlook) : Runbook()) +
-         uncounted_managers(recovers ? 7 : 3, facts.cluster) +
-         Runbook{even_out(recovers ? 8 : 4, facts.cluster, facts.stack)};
+  const bool with_takeover = can_take_over(outlook);
+  const StepNumbers numbers = number_steps(with_takeover);
+  return Runbook{signs(outlook.quorum) + start_first(outlook, numbers.start_managers) +
+                 manager_table(facts.cluster.topology)} +
+         lost_for_good(outlook, numbers) + (with_takeover ? after_takeover(facts, outlook, numbers) : Runbook()) +
+         uncounted_managers(facts.cluster, numbers) + Runbook{rebalance(facts.cluster, facts.stack, numbers.rebalance)};
 }
 
 }  // namespace planner::runbook

@@ -19,7 +19,7 @@ struct RunbookStep {
   std::string fills = {};        // The output replaces this word in later steps.
   bool hands_over = false;       // The output has a command to run on HOST.
 
-  std::string text = {};                   // The text has the title and the explanation, as Markdown.
+  std::string text = {};                   // The text has the letter, the title and the explanation, as Markdown.
   std::vector<std::string> commands = {};  // Each is one line, such as "ssh 10.0.0.1 docker node ls".
 };
 

@@ -1,35 +1,46 @@
 #include "planner/output/runbook/runbook_steps.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <cassert>
 #include <utility>
-#include <vector>
 
+#include "embedded/shared_steps.md.hpp"
 #include "planner/base/docker/address.hpp"
-#include "planner/base/docker/membership.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/output/languages/languages.hpp"
 
 namespace planner::runbook {
+namespace {
 
-Shell on(const Host& host, const Shell& command) {
-  const std::string& way = host.outside.empty() ? host.address : host.outside;
-  return Shell("ssh {} {}\n", Shell::of(way.empty() ? host.name : way), command);
+namespace shared_steps_md = embedded::shared_steps_md;
+
+void add_checks_of_demoted_worker(RunbookSteps& steps, bool autolock) {
+  steps.add(shared_steps_md::wait_for_worker, wait_for(docker::kWorker), "worker"_is(docker::kWorker));
+  steps.add(shared_steps_md::restart_confused_worker, only_after(docker::kConfusedWorker),
+            "confused_worker"_is(docker::kConfusedWorker));
+  if (!autolock) return;
+  steps.add(shared_steps_md::check_lock);
+  steps.add(shared_steps_md::unlock_worker, only_after(docker::kLocked), "locked"_is(docker::kLocked));
 }
 
-Shell membership_check(const Host& host) {
-  return on(host, Shell("docker info --format {}", docker::kMembershipFormat));
-}
+}  // namespace
 
 Shell take_over_command(std::string_view address) { return Shell::join(docker::force_words(address), " "); }
 
-void RunbookSteps::add(const Markdown& title, const Markdown& text, const Shell& commands, RunbookStep step) {
-  text_ += Markdown("**{}. {}**{}\n\n", std::string(1, static_cast<char>('a' + steps_.size())), title, text);
+std::string RunbookSteps::letter_at(std::size_t index) { return {static_cast<char>('a' + index)}; }
+
+std::string RunbookSteps::letter_of(MarkdownPart<Placeholder<"letter">> part) const {
+  const auto found = std::ranges::find(parts_, part.text);
+  assert(found != parts_.end());
+  return letter_at(static_cast<std::size_t>(found - parts_.begin()));
+}
+
+void RunbookSteps::add_filled(std::string_view part, const Markdown& words, const Shell& commands, RunbookStep step) {
+  text_ += words + "\n\n";
   if (!step.only_if.empty()) steps_.back().may_fail = true;
-  step.text = (title + text).text();
+  step.text = words.text();
   steps_.push_back(std::move(step));
+  parts_.push_back(part);
   if (!commands.empty()) add_block(commands);
 }
 
@@ -44,68 +55,38 @@ Runbook RunbookSteps::section(std::string_view heading, const Markdown& lead) co
 }
 
 void add_promotion(RunbookSteps& steps, const model::Cluster& cluster) {
-  const Host leader{"LEADER", ""}, host{"HOST", ""};
   std::vector<std::string> quorums;
   for (const model::DataQuorum& quorum : cluster.quorums) quorums.push_back("`" + quorum.id + "`");
-  steps.add("Choose a worker to promote.",
-            Markdown(" HOST is its address, NAME its host name. The next step stops its containers, so take another "
-                     "worker if this one has the last replica of a service or a member of a data quorum{}. If every "
-                     "worker has one, wait for new hosts. These list its containers, and the replicas that run:",
-                     quorums.empty() ? Markdown() : " (" + markdown_sentence(text::enumerate(quorums)) + ")"),
-            on(host, "docker ps") + on(leader, "docker service ls"));
-  steps.add("Restart docker there.",
-            " Otherwise it may try to join through a failed manager:", on(host, "sudo systemctl restart docker"));
+  steps.add(shared_steps_md::choose_worker,
+            "quorums"_is(quorums.empty() ? Markdown() : " (" + markdown_sentence(text::enumerate(quorums)) + ")"));
+  steps.add(shared_steps_md::restart_worker);
   const bool has_firewall =
       std::ranges::none_of(cluster.topology.nodes, [](const model::Node& node) { return node.address.empty(); });
-  steps.add("Promote it.",
-            Markdown(" Its port 2377/tcp must be open for the managers, or it hangs and cannot be demoted.{} This "
-                     "prints that it is promoted:",
-                     has_firewall ? Markdown(" If its firewall blocks that port, run `./firewall.sh NAME` first.")
-                                  : Markdown()),
-            on(leader, "docker node promote NAME"));
+  steps.add(shared_steps_md::promote, "firewall"_is(has_firewall ? shared_steps_md::open_firewall : Markdown()));
+}
+
+void add_restart_of_leader(RunbookSteps& steps, const std::string& host) {
+  steps.add(shared_steps_md::restart_leader, "host"_is(host));
+  steps.add(shared_steps_md::wait_for_leader, wait_for("Leader"), "host"_is(host));
 }
 
 void add_take_over_from_disk(RunbookSteps& steps, const model::Cluster& cluster) {
-  const Host host{"HOST", ""};
   const bool tunnels = cluster.network.wireguard_port.has_value();
-  steps.add("Remove this file, so that Docker does not rejoin with the old certificate.", "",
-            on(host, "sudo rm /var/lib/docker/swarm/docker-state.json"));
-  steps.add("Start docker.", "", on(host, "sudo systemctl start docker"));
-  steps.add("Take over.",
-            Markdown("{} This must print `Swarm initialized`:",
-                     tunnels ? Markdown(" TUNNEL-IP is the address of this host inside the tunnels.") : Markdown()),
-            on(host, take_over_command(tunnels ? "TUNNEL-IP" : "HOST")), {.expected = "Swarm initialized"});
-  steps.add("Wait until its certificate is valid.",
-            " If docker restarts before, it does not start the manager. This must print `will not expire`:",
-            on(host, "sudo openssl x509 -noout -checkend 3600 -in /var/lib/docker/swarm/certificates/swarm-node.crt"),
-            {.expected = "will not expire", .waits = true});
-  steps.add("Restart docker there.",
-            " Until then its engine rejects new tasks:", on(host, "sudo systemctl restart docker"));
-  steps.add("Wait until it leads.", " This must print `Leader`:", on(host, "docker node ls"),
-            {.expected = "Leader", .waits = true});
+  steps.add(shared_steps_md::forget_swarm);
+  steps.add(shared_steps_md::start_docker);
+  steps.add(shared_steps_md::take_over_from_disk, {.expected = "Swarm initialized"},
+            "address"_is(tunnels ? shared_steps_md::tunnel_address : Markdown()),
+            "take_over"_is(take_over_command(tunnels ? "TUNNEL-IP" : "HOST")));
+  steps.add(shared_steps_md::wait_for_certificate, wait_for("will not expire"));
+  add_restart_of_leader(steps, "HOST");
 }
 
 void add_way_back(RunbookSteps& steps, const model::Cluster& cluster) {
-  const bool autolock = cluster.autolock;
-  const Host leader{"LEADER", ""}, host{"HOST", ""};
-  steps.add("Demote a worker that was promoted.",
-            Markdown(" Do this and the next {} steps for one worker at a time:", autolock ? "four" : "two"),
-            on(leader, "docker node demote NAME"));
-  steps.add("Wait until it is a worker", Markdown(", two minutes at most. It must print `{}`:", docker::kWorker),
-            membership_check(host), {.expected = std::string(docker::kWorker), .waits = true});
-  steps.add(Markdown("If it prints `{}`", docker::kConfusedWorker),
-            ", restart docker there:", on(host, "sudo systemctl restart docker"),
-            {.only_if = std::string(docker::kConfusedWorker)});
-  if (autolock) {
-    steps.add("What does it print now?",
-              " The Swarm is autolocked: if docker restarts soon after the demotion, it still asks for the unlock key.",
-              membership_check(host));
-    steps.add(Markdown("If it prints `{}`", docker::kLocked), ", unlock it:", kUnlockHost,
-              {.only_if = std::string(docker::kLocked)});
-  }
-  steps.add("Join and label the new hosts.",
-            " First demote all temporary managers. The script is safe to run again:",
-            Shell("./bootstrap.sh{}\n", hosts_option(cluster.topology)));
+  RunbookSteps checks;  // The step before the checks says how many there are.
+  add_checks_of_demoted_worker(checks, cluster.autolock);
+  steps.add(shared_steps_md::demote, "count"_is(text::number_word(checks.count())));
+  add_checks_of_demoted_worker(steps, cluster.autolock);
+  steps.add(shared_steps_md::join_new_hosts, "hosts_option"_is(hosts_option(cluster.topology)));
 }
 
 Shell hosts_option(const model::Topology& topology) {

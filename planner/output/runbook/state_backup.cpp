@@ -1,75 +1,54 @@
 // Writes the sections of the runbook that back up the state of the Swarm, and restore it when no manager is left.
 // tests/engines/swarm/locked_on_engines runs both as printed.
 // Source: https://docs.docker.com/engine/swarm/admin_guide/#back-up-the-swarm
-#include <fmt/format.h>
-
-#include "planner/base/docker/membership.hpp"
-#include "planner/output/runbook/runbook_headings.hpp"
+#include "embedded/backup.md.hpp"
+#include "embedded/shared_steps.md.hpp"
+#include "embedded/takeover.md.hpp"
 #include "planner/output/runbook/runbook_steps.hpp"
 
 namespace planner::runbook {
 namespace {
 
+namespace backup_md = embedded::backup_md;
+namespace shared_steps_md = embedded::shared_steps_md;
+namespace takeover_md = embedded::takeover_md;
+
 Markdown cost_of_a_backup(const quorum::Quorum& quorum) {
-  if (quorum.tolerated == 0) return "the Swarm has no quorum meanwhile";
-  if (quorum.tolerated == 1) return "no other manager may fail meanwhile";
-  return "the Swarm tolerates one failure less meanwhile";
+  if (quorum.tolerated == 0) return backup_md::no_quorum;
+  return quorum.tolerated == 1 ? backup_md::none_to_spare : backup_md::one_less_to_spare;
 }
 
 Markdown back_up(const model::Cluster& cluster, const quorum::Quorum& quorum) {
-  const Host host{"HOST", ""};
   RunbookSteps steps;
   if (cluster.autolock) {
-    steps.add("Switch the lock off.",
-              " A restore needs `--force-new-cluster`, which fails on the state of an autolocked Swarm:",
-              on(host, "docker swarm update --autolock=false"));
-    steps.add("Wait until its key is open.", " This must print `0`:", on(host, kCountLockedKeys),
-              {.expected = "0", .waits = true});
+    steps.add(backup_md::lock_off);
+    steps.add(shared_steps_md::wait_for_open_key, wait_for("0"));
   }
-  steps.add("Stop docker", ", so that the files do not change:", on(host, "sudo systemctl stop docker.socket docker"));
-  steps.add("Copy the state to your machine.",
-            " The file holds every secret of the Swarm and the keys to read them. Store it encrypted:",
-            "(umask 077 && ssh HOST sudo tar -C /var/lib/docker -czf - swarm >swarm-backup.tar.gz)\n");
-  steps.add("Start docker.", "", on(host, "sudo systemctl start docker"));
-  steps.add("Wait until it works.", Markdown(" This must print `{}`:", docker::kWorkingManager), membership_check(host),
-            {.expected = std::string(docker::kWorkingManager), .waits = true});
-  if (cluster.autolock)
-    steps.add("Lock the Swarm again.",
-              " Keep the new key that this prints:", on(host, "docker swarm update --autolock=true"));
-  return Markdown(
-             "## {}\n\nThe backup holds services, networks, secrets, configs and the list of nodes. It does not hold "
-             "volumes or images. Make one after every change.\n\nHOST is the address of one manager. Begin only when "
-             "all managers and all members of data quorums are up: docker and its containers stop on HOST, and {}.\n\n",
-             kBackUp, cost_of_a_backup(quorum)) +
-         steps.text();
+  steps.add(backup_md::stop_docker);
+  steps.add(backup_md::copy_state);
+  steps.add(shared_steps_md::start_docker);
+  steps.add(shared_steps_md::wait_for_manager, wait_for(docker::kWorkingManager));
+  if (cluster.autolock) steps.add(backup_md::lock_on);
+  return fill_in(backup_md::back_up, "cost"_is(cost_of_a_backup(quorum))) + steps.text();
+}
+
+Markdown condition_for_restore(const model::Cluster& cluster) {
+  if (!cluster.autolock) return backup_md::no_manager_left;
+  const StepNumbers numbers = number_steps(/*with_takeover=*/false);
+  const RunbookSteps steps = new_swarm_steps(cluster.topology, numbers);
+  return fill_in(backup_md::locked_without_leader, "copy"_is(steps.letter_of(takeover_md::copy_every_state)),
+                 "leave"_is(steps.letter_of(takeover_md::leave_old_swarm)), "last_resort"_is(numbers.last_resort));
 }
 
 Markdown restore(const model::Cluster& cluster) {
-  const Host host{"HOST", ""};
   RunbookSteps steps;
-  steps.add("Stop docker.", "", on(host, "sudo systemctl stop docker.socket docker"));
-  steps.add("Move its own state aside.", "",
-            on(host, "sudo mv -T /var/lib/docker/swarm /var/lib/docker/swarm.replaced"));
-  steps.add("Unpack the backup.", "", on(host, "sudo tar -C /var/lib/docker -xzf - <swarm-backup.tar.gz"));
+  steps.add(shared_steps_md::stop_docker);
+  steps.add(backup_md::move_state);
+  steps.add(backup_md::unpack);
   add_take_over_from_disk(steps, cluster);
-  if (cluster.autolock)
-    steps.add("Lock the Swarm again.",
-              " Keep the new key that this prints:", on(host, "docker swarm update --autolock=true"));
-  const Markdown when =
-      cluster.autolock
-          ? Markdown(
-                "the managers can never have a leader again, and the dead ones are switched off. On each manager that "
-                "is left, first copy the state and leave, as in b and c of step 2; the workers stay")
-          : Markdown("no manager is left, and all of them are switched off");
-  return Markdown(
-             "## {}\n\nDo this only when {}. Changes since the backup are lost. The steps also work if the certificate "
-             "in the backup has expired, which it may after 18 days. HOST is a machine with Docker that has the name "
-             "and the address of the manager that was backed up.\n\n",
-             kRestore, when) +
-         steps.text() +
-         "Then remove every other manager and each dead node with `docker node rm --force NODE`, and let the hosts "
-         "join:\n\n" +
-         markdown_commands(Shell("./bootstrap.sh{}\n", hosts_option(cluster.topology)));
+  if (cluster.autolock) steps.add(backup_md::lock_on);
+  return fill_in(backup_md::restore, "condition"_is(condition_for_restore(cluster))) + steps.text() +
+         fill_in(backup_md::join_hosts, "hosts_option"_is(hosts_option(cluster.topology)));
 }
 
 }  // namespace

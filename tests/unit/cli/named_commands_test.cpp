@@ -79,6 +79,7 @@ std::string command_of(const ProgramDescription& program, const std::vector<std:
 TEST_CASE("commands that messages and pages name exist, with their options") {
   const ProgramDescription program = describe_program();
   std::vector<fs::path> files = files_in("planner", ".cpp");
+  for (const fs::path& page : files_in("planner/output", ".md")) files.push_back(page);
   for (const fs::path& page : files_in("docs", ".md")) files.push_back(page);
   for (const fs::path& page : files_in("examples", ".md")) files.push_back(page);
   files.emplace_back(planner::test::repository("README.md"));
@@ -87,6 +88,7 @@ TEST_CASE("commands that messages and pages name exist, with their options") {
   for (const fs::path& path : files) {
     const std::string text = joined(planner::test::read_file(path));
     for (std::size_t at = text.find(" --"); at != std::string::npos; at = text.find(" --", at + 1)) {
+      if (text.compare(at, 4, " -->") == 0) continue;  // This ends a comment in Markdown.
       const std::vector<std::string> before = words_before(text, at);
       const std::string command = command_of(program, before);
       if (command.empty()) continue;

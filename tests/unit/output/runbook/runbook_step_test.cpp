@@ -37,7 +37,7 @@ const RunbookStep& step_with(const std::vector<RunbookStep>& steps, std::string_
 TEST_CASE("the steps for one loss: commands, what they print, and on which host only") {
   const std::vector<RunbookStep> steps = steps_in(runbook_of(false), runbook::heading_of_loss("us"));
   REQUIRE(steps.size() > 8);
-  CHECK(steps.front().text.starts_with("Make sure that the lost managers are off."));
+  CHECK(steps.front().text.starts_with("**a. Make sure that the lost managers are off."));
   CHECK(steps.front().commands.empty());
   CHECK(step_with(steps, "ENCRYPTED").expected == "0");
   CHECK(step_with(steps, "NodeAddr").fills == "ITS-IP");
