@@ -31,15 +31,18 @@ class BracketEditor {
     if (left == 0 && inside.find('#') == std::string_view::npos) return erase(list_.begin, list_.end);
 
     const bool last_comma = !list_.items.empty() && comma_after(list_.items.back());
-    std::vector<std::string> waiting;  // Items to add before a removed item go before the next one that stays.
+    std::vector<std::string> waiting;  // New items wait for an item that stays and has room before it.
     for (std::size_t i = 0; i < list_.items.size(); ++i) {
       waiting.insert(waiting.end(), list_.added[i].begin(), list_.added[i].end());
       if (list_.items[i].removed) {
         remove(list_.items[i], left > 0);
         continue;
       }
-      left -= waiting.size() + 1;
-      add_before(i, std::exchange(waiting, {}));
+      if (!list_.own_lines || starts_line(text_, list_.items[i].begin)) {
+        left -= waiting.size();
+        add_before(i, std::exchange(waiting, {}));
+      }
+      --left;
       set_comma(list_.items[i], left > 0 || last_comma);
     }
     waiting.insert(waiting.end(), list_.added.back().begin(), list_.added.back().end());
@@ -103,10 +106,12 @@ class BracketEditor {
     if (list_.items.empty()) return insert(list_.begin, fmt::format("{}", fmt::join(added, ", ")));
     const BracketItem& last = list_.items.back();
     const std::size_t end = end_with_comma(last), line_end = end_of_line(text_, end);
-    const bool own_lines = starts_line(text_, last.begin) && line_end < list_.end;
-    const std::string gap = own_lines ? new_line_like(last) : " ";
-    const bool in_its_place = last.removed && !own_lines && !last_comma;
-    insert(own_lines ? line_end : std::max(end, erased_to_),
+    const bool below_last = (list_.own_lines || starts_line(text_, last.begin)) && line_end < list_.end;
+    std::string gap = " ";
+    for (const BracketItem& item : list_.items)
+      if ((below_last || list_.own_lines) && starts_line(text_, item.begin)) gap = new_line_like(item);
+    const bool in_its_place = last.removed && !below_last && !last_comma;
+    insert(below_last ? line_end : std::max(end, erased_to_),
            fmt::format("{}{}{}", in_its_place ? "" : gap, fmt::join(added, "," + gap), last_comma ? "," : ""));
   }
 

@@ -37,6 +37,8 @@ struct BracketList {
   std::vector<BracketItem> items = {};
   /// Element i has the texts to insert before item i. One more element has those to append.
   std::vector<std::vector<std::string>> added = {};
+  /// If true, each new item gets a line of its own, also beside items that share a line. Some item must begin a line.
+  bool own_lines = false;
 };
 
 /// Appends to `edits` the edits that remove and add items. The edits follow the list's style of line breaks and of a

@@ -39,12 +39,17 @@ class EntryWalk {
     parts_.push_back(where.begin);
   }
 
-  void add_item(Path& list) { list.push_back("#" + std::to_string(items_[list]++)); }
+  void add_item(Path& list) { list.push_back(item_key(items_[list]++)); }
 
+  /// A header that leads through a list of tables means the latest item of that list.
   void add_header(ByteRange end) {
-    header_ = std::exchange(names_, {});
-    entries_.push_back({Entry::Form::header, header_, header_at_, std::exchange(parts_, {}), {header_at_, end.end}});
+    header_.clear();
+    for (std::string& name : std::exchange(names_, {})) {
+      if (const auto list = items_.find(header_); list != items_.end()) header_.push_back(item_key(list->second - 1));
+      header_.push_back(std::move(name));
+    }
     if (end.end - end.begin > 1) add_item(header_);
+    entries_.push_back({Entry::Form::header, header_, header_at_, std::exchange(parts_, {}), {header_at_, end.end}});
   }
 
   void add_value(ByteRange where, bool opens) {
@@ -63,7 +68,8 @@ class EntryWalk {
   TokenScan scan_;
   std::vector<Entry> entries_;
   std::vector<std::size_t> open_;  // These entries are the lists and tables that are still open.
-  std::map<Path, int> items_;      // Counts the items that each list has so far.
+  // Counts the items that each list has so far.
+  std::map<Path, std::size_t> items_;
   Path header_, names_;
   std::vector<std::size_t> parts_;
   std::size_t header_at_ = 0;

@@ -1,7 +1,6 @@
 #include "planner/commands/pipeline/change_spec.hpp"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>
@@ -9,13 +8,14 @@
 #include <tuple>
 
 #include "planner/analysis/application/heartbeat_risk.hpp"
+#include "planner/base/docker/heartbeat.hpp"
 #include "planner/base/model/edit_topology.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/toml_text/print_toml.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/commands/pipeline/import_swarm.hpp"
-#include "planner/input/layout/edit_heartbeat.hpp"
 #include "planner/input/layout/edit_managers.hpp"
+#include "planner/input/layout/short_forms.hpp"
 #include "planner/input/live/live_cluster.hpp"
 #include "planner/output/report/story/outlook.hpp"
 #include "planner/rules/rule.hpp"
@@ -34,18 +34,15 @@ auto machine_of(const model::Topology& topology, model::NodeIndex index) {
                   pool.os, pool.generic, pool.engine, pool.instance_type);
 }
 
-/// Returns the TOML table of the new zone. If the spec has links and the region is new, adds links from it to each
-/// region.
-std::string new_site_tables(const model::Cluster& cluster, const std::string& zone, int managers) {
-  std::string tables = fmt::format("\n[{}]\nmanagers = {}\n", zone, managers);
+/// Returns the regions to which the new zone needs links: all, if the spec has links and the zone's region is new.
+std::vector<std::string> regions_to_link(const model::Cluster& cluster, const std::string& zone) {
   if (cluster.links.empty() ||
       std::ranges::count(cluster.topology.places, zone.substr(0, zone.rfind('.')), &model::Place::id) > 0)
-    return tables;
+    return {};
   std::vector<std::string> regions;
   for (const model::Place& place : cluster.topology.places)
-    if (place.level == model::Level::region && !place.edge) regions.push_back(toml_text::TomlLanguage::quote(place.id));
-  return tables + fmt::format("\n[[links]]\nfrom = \"{}\"\nto = [{}]\n", zone.substr(0, zone.rfind('.')),
-                              fmt::join(regions, ", "));
+    if (place.level == model::Level::region && !place.edge) regions.push_back(place.id);
+  return regions;
 }
 
 /// Returns the ID of each domain whose loss stops the managers.
@@ -70,8 +67,11 @@ bool set_heartbeat(const rules::Facts& facts, std::string& spec, report::Suggest
   const std::optional<application::HeartbeatRisk> risk =
       application::find_heartbeat_risk(facts.cluster, facts.application);
   suggestion.heartbeat = risk ? std::optional(risk->needed_s) : std::nullopt;
-  if (risk) spec = layout::with_heartbeat(spec, risk->needed_s);
-  return risk.has_value();
+  if (!risk) return false;
+  const std::string period = toml_text::TomlLanguage::quote(docker::heartbeat_text(risk->needed_s));
+  const toml_text::KeyChange change{.path = {"network", "dispatcher_heartbeat"}, .values = {period}};
+  spec = layout::with_spec_changes(spec, {change}).value_or(spec);
+  return true;
 }
 
 class SpecChange {
@@ -84,13 +84,9 @@ class SpecChange {
     edited_bases_.clear();
     suggestion_.added.clear();
     layout::EditedSpec edited = facts_.dump ? layout::EditedSpec{import_with_roles(), ""} : edit_files(spec, name_new);
+    if (const std::string& zone = suggestion_.new_site; !zone.empty() && edited.obstacle.empty())
+      edited = layout::add_site(edited.text, zone, target.counts.back(), regions_to_link(facts_.cluster, zone));
     if (!edited.obstacle.empty()) return refuse(std::move(edited.obstacle));
-    if (!suggestion_.new_site.empty()) {
-      const bool crlf = spec.find("\r\n") != std::string_view::npos;
-      const std::string start = edited.text.ends_with('\n') ? "" : "\n";
-      for (const char letter : start + new_site_tables(facts_.cluster, suggestion_.new_site, target.counts.back()))
-        edited.text += letter == '\n' && crlf ? std::string("\r\n") : std::string(1, letter);
-    }
     Assessed after = judged(edited.text);
     if (after.report && set_heartbeat(after.report->facts, edited.text, suggestion_)) after = judged(edited.text);
     if (!after.report) return refuse("after the change, " + after.errors.front().message);

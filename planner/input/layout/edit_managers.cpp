@@ -4,14 +4,13 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 #include <map>
 #include <span>
 
+#include "planner/base/text/byte_order_mark.hpp"
 #include "planner/base/text/index.hpp"
-#include "planner/base/text/text_edit.hpp"
-#include "planner/base/toml_text/entries.hpp"
+#include "planner/base/toml_text/change_toml.hpp"
 #include "planner/base/toml_text/print_toml.hpp"
 #include "planner/input/layout/place_names.hpp"
 #include "planner/input/layout/short_forms.hpp"
@@ -21,14 +20,19 @@ namespace {
 
 using toml_text::Entry;
 using KeyPath = toml_text::Path;
-/// Each table describes one pool, as a list of "key = value" strings.
-using Tables = std::vector<std::vector<std::string>>;
+using EditKind = toml_text::KeyChange::Kind;
+/// Each element describes one pool as an inline table.
+using Tables = std::vector<std::string>;
 
-std::string inline_tables(const Tables& tables, const std::string& between = ", ") {
-  std::string text;
-  for (const std::vector<std::string>& keys : tables)
-    text += fmt::format("{}{{ {} }}", text.empty() ? "" : between, fmt::join(keys, ", "));
-  return text;
+std::string inline_table(const std::vector<std::string>& keys) {
+  return fmt::format("{{ {} }}", fmt::join(keys, ", "));
+}
+
+std::string inline_list(const std::vector<std::string>& items) { return fmt::format("[{}]", fmt::join(items, ", ")); }
+
+std::string list_of_strings(std::vector<std::string> texts) {
+  for (std::string& text : texts) text = toml_text::TomlLanguage::quote(text);
+  return inline_list(texts);
 }
 
 KeyPath path_with(KeyPath path, std::string name) {
@@ -48,14 +52,10 @@ KeyPath path_of_place(std::string_view id, bool rack) {
   return path;
 }
 
-bool is_below(const KeyPath& path, const KeyPath& outer) {
-  return path.size() > outer.size() && std::equal(outer.begin(), outer.end(), path.begin());
-}
-
-class ManagerEditor {
+/// Decides which keys change. It reads the entries of the spec, because values are copied as they are written.
+class ManagerChanges {
  public:
-  explicit ManagerEditor(std::string_view spec)
-      : spec_(spec), newline_(spec.find("\r\n") == std::string_view::npos ? "\n" : "\r\n"), written_(spec) {
+  explicit ManagerChanges(std::string_view spec) : spec_(text::without_byte_order_mark(spec)), written_(spec) {
     for (Entry& entry : toml_text::entries_of(spec)) {
       const KeyPath& path = entry.path;
       const bool is_listed =
@@ -67,23 +67,23 @@ class ManagerEditor {
   }
 
   const std::map<std::string, KeyPath>& hosts() const { return hosts_; }
+  const std::vector<toml_text::KeyChange>& changes() const { return changes_; }
 
   bool set_role(const std::string& host, std::string_view role) {
     const auto node = hosts_.find(host);
     const Entry* written = node == hosts_.end() ? nullptr : find(path_with(node->second, "role"));
     if (written == nullptr) return false;
-    replace({written->value.begin + 1, written->value.end - 1}, std::string(role));
+    set(written->path, fmt::format("{0}{1}{0}", value_of(*written).front(), role));
     if (has(path_with(node->second, "defaults")) || machine_defaults("managers") == machine_defaults("workers"))
       return true;
-    const std::string key = fmt::format("defaults = \"{}\"", role == "manager" ? "workers" : "managers");
-    if (written->form == Entry::Form::in_braces)
-      insert(written->value.end, ", " + key);
-    else
-      insert(written->start, key + std::string(newline_) + std::string(indent_of(*written)));
+    // The key stands beside the role that it qualifies: after it in braces, and otherwise above it.
+    const std::size_t from = written->form == Entry::Form::in_braces ? written->value.end : written->start;
+    set(path_with(node->second, "defaults"), role == "manager" ? "\"workers\"" : "\"managers\"",
+        first_key(node->second, from));
     return true;
   }
 
-  /// Counted machines are named by their position. So a lower count removes only the last machines, and a new machine
+  /// Counted nodes are named by their position. So a lower count removes only the last nodes, and a new node
   /// would get the name of a removed one.
   bool change_place(const PlaceManagers& change, bool name_new) {
     const KeyPath place = written_place(change.place);
@@ -91,9 +91,9 @@ class ManagerEditor {
     const auto first_gone = std::ranges::find(change.today, false, &CountedManager::stays);
     const bool shifts = std::any_of(first_gone, change.today.end(), [](const auto& each) { return each.stays; });
     const bool named = name_new || first_gone != change.today.end();
+    if (!named && change.added.size() == 1 && add_by_count(place, pools, change.added.front())) return true;
     Tables tables;
-    for (const NewManagers& added : change.added)
-      if (named || change.added.size() > 1 || !grow(pools, added)) add_tables(added, named, tables);
+    for (const NewManagers& added : change.added) add_tables(added, named, tables);
     for (const CountedManager& manager : change.today)
       if (!manager.stays) forget(manager.name);
     if (shifts || (first_gone != change.today.end() && !tables.empty()))
@@ -105,12 +105,7 @@ class ManagerEditor {
       rest = rest.subspan(at(count_of(pool)));
       if (gone > 0) shrink(pool, static_cast<int>(gone));
     }
-    return tables.empty() || write_pools(place, pools, tables);
-  }
-
-  std::string finish() {
-    for (const auto& [pool, more] : counted_) replace(count_entry(pool)->value, std::to_string(count_of(pool) + more));
-    return text::apply_edits(spec_, std::move(edits_));
+    return tables.empty() || add_pools(place, pools, tables);
   }
 
  private:
@@ -133,7 +128,8 @@ class ManagerEditor {
   /// Returns the entries below `path`, in the order of the text.
   std::vector<const Entry*> below(const KeyPath& path) const {
     std::vector<const Entry*> found;
-    for (auto each = entries_.upper_bound(path); each != entries_.end() && is_below(each->first, path); ++each)
+    for (auto each = entries_.upper_bound(path); each != entries_.end() && toml_text::is_within(each->first, path);
+         ++each)
       found.push_back(&each->second);
     std::ranges::sort(found, {}, &Entry::start);
     return found;
@@ -142,15 +138,21 @@ class ManagerEditor {
   bool is_number(const Entry* entry) const {
     return entry != nullptr && value_of(*entry).front() != '[' && value_of(*entry).front() != '{';
   }
-  void replace(toml_text::ByteRange where, std::string text) {
-    edits_.push_back({where.begin, where.end - where.begin, std::move(text)});
+  /// Returns the first key of the table that is written at or after an offset, or an empty string.
+  std::string first_key(const KeyPath& table, std::size_t from = 0) const {
+    for (const Entry* entry : below(table))
+      if (entry->start >= from) return entry->path[table.size()];
+    return "";
   }
-  void insert(std::size_t where, std::string text) { replace({where, where}, std::move(text)); }
+  void set(KeyPath path, std::string value, std::string before = {}) {
+    changes_.push_back({EditKind::set, std::move(path), {std::move(value)}, std::move(before)});
+  }
+  void remove(KeyPath path) { changes_.push_back({EditKind::remove, std::move(path)}); }
 
   std::vector<KeyPath> items_of(const KeyPath& list) const {
     std::vector<KeyPath> items;
-    while (has(path_with(list, fmt::format("#{}", items.size()))))
-      items.push_back(path_with(list, fmt::format("#{}", items.size())));
+    while (has(path_with(list, toml_text::item_key(items.size()))))
+      items.push_back(path_with(list, toml_text::item_key(items.size())));
     return items;
   }
   std::vector<KeyPath> pools_of(const KeyPath& place) const {
@@ -181,32 +183,14 @@ class ManagerEditor {
 
   /// Lowers the count of a pool, and removes as many items from the end of its lists of addresses.
   void shrink(const KeyPath& pool, int fewer) {
-    if (is_one_machine(pool))
-      return find(pool)->form == Entry::Form::item ? drop_item(*find(pool)) : replace(find(pool)->value, "0");
-    counted_[pool] -= fewer;
+    if (is_one_machine(pool)) return find(pool)->form == Entry::Form::item ? remove(pool) : set(pool, "0");
+    set(count_entry(pool)->path, std::to_string(count_of(pool) - fewer));
     for (const char* key : {"address", "public"}) {
-      const Entry* list = find(path_with(pool, key));
-      if (list == nullptr) continue;
-      const std::vector<KeyPath> items = items_of(list->path);
-      if (std::ssize(items) <= fewer) {
-        replace(list->value, "[]");
-        continue;
-      }
-      for (std::size_t i = items.size() - at(fewer); i < items.size(); ++i) drop_item(*find(items[i]));
-      const std::size_t end = find(items[items.size() - at(fewer) - 1])->value.end;
-      if (spec_[end] == ',' && value_of(*list).find('\n') == std::string_view::npos) replace({end, end + 1}, "");
+      const KeyPath list = path_with(pool, key);
+      const std::vector<KeyPath> items = items_of(list);
+      if (items.empty() && has(list)) set(list, "[]");
+      for (const KeyPath& item : std::span(items).last(std::min(items.size(), at(fewer)))) remove(item);
     }
-  }
-
-  /// Removes a list item with the blanks before it and the comma after it. A comment stays.
-  void drop_item(const Entry& item) {
-    const std::size_t next = spec_.find_first_not_of(" \t", item.value.end);
-    replace({spec_.find_last_not_of(" \t", item.start - 1) + 1, spec_[next] == ',' ? next + 1 : item.value.end}, "");
-  }
-
-  std::string_view indent_of(const Entry& entry) const {
-    const std::size_t line = spec_.find_last_not_of(" \t", entry.start - 1) + 1;
-    return entry.start == 0 ? "" : spec_.substr(line, entry.start - line);
   }
 
   /// Returns the settings that [defaults] gives to the machines of a role.
@@ -224,32 +208,34 @@ class ManagerEditor {
       for (const Entry* entry : below(lists))
         if (const std::string_view value = value_of(*entry);
             entry->form == Entry::Form::item && value.size() > 2 && value.substr(1, value.size() - 2) == host)
-          drop_item(*entry);
+          remove(entry->path);
   }
 
-  /// Raises the count of the last pool, unless that pool has settings for particular machines.
-  bool grow(const std::vector<KeyPath>& pools, const NewManagers& added) {
-    if (pools.empty() || !added.domains.empty() || count_of(pools.back()) < 0) return false;
-    if (is_one_machine(pools.back())) return false;
+  /// Writes or raises a count. Returns false if the last pool or the new managers have settings for particular nodes.
+  bool add_by_count(const KeyPath& place, const std::vector<KeyPath>& pools, const NewManagers& added) {
+    if (!added.domains.empty()) return false;
+    if (const KeyPath managers = path_with(place, "managers"); !has(managers)) {
+      set(managers, std::to_string(added.names.size()), first_key(place));
+      return true;
+    }
+    if (pools.empty() || count_of(pools.back()) < 0 || is_one_machine(pools.back())) return false;
     for (const char* key : {"address", "public", "domains", "hostname", "labels"})
       if (has(path_with(pools.back(), key))) return false;
-    counted_[pools.back()] += static_cast<int>(added.names.size());
+    set(count_entry(pools.back())->path, std::to_string(count_of(pools.back()) + std::ssize(added.names)));
     return true;
   }
 
   static void add_tables(const NewManagers& added, bool named, Tables& tables) {
-    std::vector<std::string> ids;
-    for (const std::string& id : added.domains) ids.push_back(toml_text::TomlLanguage::quote(id));
     const auto add = [&](std::vector<std::string> keys) {
-      if (!ids.empty()) keys.push_back(fmt::format("domains = [{}]", fmt::join(ids, ", ")));
-      tables.push_back(std::move(keys));
+      if (!added.domains.empty()) keys.push_back("domains = " + list_of_strings(added.domains));
+      tables.push_back(inline_table(keys));
     };
     if (!named) return add({fmt::format("count = {}", added.names.size())});
     for (const std::string& name : added.names) add({"count = 1", fmt::format("hostname = \"{}\"", name)});
   }
 
   /// Returns the table that describes one machine of a pool as a pool of its own, with an explicit name.
-  std::vector<std::string> table_of(const KeyPath& pool, int number, const std::string& name) const {
+  std::string table_of(const KeyPath& pool, int number, const std::string& name) const {
     std::vector<std::string> keys{"count = 1", fmt::format("hostname = \"{}\"", name)};
     if (const std::string_view machine = is_one_machine(pool) ? value_of(*find(pool)) : "''";
         is_address(machine.substr(1, machine.size() - 2)))
@@ -261,14 +247,14 @@ class ManagerEditor {
           (entry->form == Entry::Form::in_braces && entry->path.size() != pool.size() + entry->parts.size()))
         continue;
       const Entry* own =
-          key == "address" || key == "public" ? find(path_with(entry->path, fmt::format("#{}", number))) : nullptr;
+          key == "address" || key == "public" ? find(path_with(entry->path, toml_text::item_key(at(number)))) : nullptr;
       std::vector<std::string> names;
       for (const std::string& each : std::span(entry->path).subspan(pool.size()))
         names.push_back(toml_text::toml_key(each).text());
       keys.push_back(fmt::format("{} = {}", fmt::join(names, "."),
                                  own != nullptr ? fmt::format("[{}]", value_of(*own)) : std::string(value_of(*entry))));
     }
-    return keys;
+    return inline_table(keys);
   }
 
   /// From the first pool that loses a machine on, each machine that stays gets a pool with its name.
@@ -296,92 +282,73 @@ class ManagerEditor {
         appended.insert(appended.end(), tables.begin(), tables.end());
         continue;
       }
-      if (tables.empty()) tables.push_back({"count = 0"});
-      const bool item = entry->form == Entry::Form::item;
-      const bool own_line = item && spec_[entry->start - indent_of(*entry).size() - 1] == '\n';
-      const std::string text =
-          inline_tables(tables, own_line ? fmt::format(",{}{}", newline_, indent_of(*entry)) : ", ");
-      replace(entry->value, item ? text : "[" + text + "]");
+      if (tables.empty()) tables.push_back(inline_table({"count = 0"}));
+      changes_.push_back(
+          {EditKind::set, pool, entry->form == Entry::Form::item ? tables : Tables{inline_list(tables)}});
     }
-    if (!appended.empty()) append_pools(place, *find(pools.front()), appended);
-    return true;
+    return appended.empty() || add_pools(place, pools, appended);
   }
 
-  /// If the existing pools have table headers, further pools can be appended at the end of the text.
-  void append_pools(const KeyPath& place, const Entry& first, const Tables& tables) {
-    if (!value_of(first).starts_with("[[")) replace(first.value, fmt::format("[{}]", value_of(first)));
-    std::string text = spec_.ends_with('\n') ? "" : std::string(newline_);
-    for (const std::vector<std::string>& keys : tables)
-      text += fmt::format("{0}[[{1}]]{0}{2}{0}", newline_, fmt::join(path_with(place, "managers"), "."),
-                          fmt::join(keys, newline_));
-    insert(spec_.size(), std::move(text));
-  }
-
-  bool write_pools(const KeyPath& place, const std::vector<KeyPath>& pools, const Tables& added) {
-    const Entry* managers = find(path_with(place, "managers"));
-    const Entry* first = pools.empty() ? nullptr : find(pools.front());
-    const std::string tables = inline_tables(added);
-    if (!pools.empty() && first == nullptr) return false;
-    if (first != nullptr && first->form == Entry::Form::header) {
-      append_pools(place, *first, added);
-    } else if (managers == nullptr) {
-      const std::string& count = added.front().front();
-      const bool number = added.size() == 1 && added.front().size() == 1;
-      write_key(place, number ? count.substr(count.rfind(' ') + 1) : "[" + tables + "]");
-    } else if (value_of(*managers).front() != '[') {
-      const bool is_count = is_number(managers) && !is_one_machine(managers->path);
-      insert(managers->value.begin, is_count ? "[{ count = " : "[");
-      insert(managers->value.end, fmt::format("{}, {}]", is_count ? " }" : "", tables));
-    } else if (pools.empty()) {
-      insert(managers->value.begin + 1, tables);
+  /// Returns false if the only pool is written with dotted keys, which cannot be an item of a list.
+  bool add_pools(const KeyPath& place, const std::vector<KeyPath>& pools, Tables tables) {
+    if (!pools.empty() && find(pools.front()) == nullptr) return false;
+    const KeyPath managers = path_with(place, "managers");
+    const Entry* written = find(managers);
+    if (!has(managers)) {
+      set(managers, inline_list(tables), first_key(place));
+    } else if (written == nullptr || value_of(*written).front() == '[') {  // The pools are in a list, or have headers.
+      changes_.push_back({EditKind::append, managers, std::move(tables)});
     } else {
-      insert(find(pools.back())->value.end, ", " + tables);
+      const std::string pool(value_of(*written));
+      const bool is_count = is_number(written) && !is_one_machine(managers);
+      tables.insert(tables.begin(), is_count ? inline_table({"count = " + pool}) : pool);
+      set(managers, inline_list(tables));
     }
     return true;
-  }
-
-  /// Writes `managers` before the first key of the place, in the same form.
-  void write_key(const KeyPath& place, const std::string& value) {
-    if (below(place).empty())  // Only the machines of [[nodes]] name this zone.
-      return insert(spec_.size(), fmt::format("{1}[{0}]{1}managers = {2}{1}", fmt::join(place, "."), newline_, value));
-    const Entry& first = *below(place).front();
-    const std::size_t own = first.parts[first.parts.size() - (first.path.size() - place.size())];
-    const std::string_view prefix = spec_.substr(first.parts.front(), own - first.parts.front());
-    if (first.form == Entry::Form::in_braces)
-      return insert(first.start, fmt::format("{}managers = {}, ", prefix, value));
-    if (first.form == Entry::Form::line)
-      return insert(first.start, fmt::format("{}managers = {}{}{}", prefix, value, newline_, indent_of(first)));
-    if (const Entry* header = find(place))
-      return insert(spec_.find(newline_, header->value.end), fmt::format("{}managers = {}", newline_, value));
-    insert(first.start, fmt::format("[{0}]{1}managers = {2}{1}{1}", fmt::join(place, "."), newline_, value));
   }
 
   std::string_view spec_;
-  std::string_view newline_;
   WrittenPaths written_;
   std::map<KeyPath, Entry> entries_;
   std::map<std::string, KeyPath> hosts_;
-  std::map<KeyPath, int> counted_;  // Maps each pool to the change in its number of managers.
-  std::vector<text::TextEdit> edits_;
+  std::vector<toml_text::KeyChange> changes_;
 };
+
+EditedSpec edited_spec(std::string_view spec, std::span<const toml_text::KeyChange> changes) {
+  std::optional<std::string> text = toml_text::with_changes(spec, changes);
+  if (!text) return {"", "swarmplan cannot make that edit in it without changing more"};
+  return {std::move(*text), ""};
+}
 
 }  // namespace
 
 EditedSpec edit_managers(std::string_view spec, const ManagerEdits& edits) {
-  ManagerEditor editor(spec);
+  ManagerChanges wanted(spec);
   for (const auto& [hosts, role] : {std::pair(&edits.promote, "manager"), std::pair(&edits.demote, "worker")})
     for (const std::string& host : *hosts)
-      if (!editor.set_role(host, role)) return {"", fmt::format("the role of {} is not written in it", host)};
+      if (!wanted.set_role(host, role)) return {"", fmt::format("the role of {} is not written in it", host)};
   for (const PlaceManagers& change : edits.places)
-    if (!editor.change_place(change, edits.name_new))
+    if (!wanted.change_place(change, edits.name_new))
       return {"", fmt::format("the managers of {} are written with dotted keys; write them as a table", change.place)};
-  return {editor.finish(), ""};
+  return edited_spec(spec, wanted.changes());
+}
+
+EditedSpec add_site(std::string_view spec, const std::string& zone, int managers,
+                    const std::vector<std::string>& linked_regions) {
+  std::vector<toml_text::KeyChange> changes{
+      {EditKind::set, path_with(path_of_place(zone, false), "managers"), {std::to_string(managers)}}};
+  if (!linked_regions.empty()) {
+    const std::string from = toml_text::TomlLanguage::quote(zone.substr(0, zone.rfind('.')));
+    changes.push_back(
+        {EditKind::append, {"links"}, {inline_table({"from = " + from, "to = " + list_of_strings(linked_regions)})}});
+  }
+  return edited_spec(spec, changes);
 }
 
 std::set<std::string> named_hosts(std::string_view spec) {
-  const ManagerEditor editor(spec);
+  const ManagerChanges wanted(spec);
   std::set<std::string> names;
-  for (const auto& [host, path] : editor.hosts()) names.insert(host);
+  for (const auto& [host, path] : wanted.hosts()) names.insert(host);
   return names;
 }
 

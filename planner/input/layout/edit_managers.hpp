@@ -55,6 +55,10 @@ struct EditedSpec {
 /// to a removed manager is an error.
 EditedSpec edit_managers(std::string_view spec, const ManagerEdits& edits);
 
+/// Adds a zone with that many managers, and links from its region to each of `linked_regions`.
+EditedSpec add_site(std::string_view spec, const std::string& zone, int managers,
+                    const std::vector<std::string>& linked_regions);
+
 /// Returns the host names in the lists `nodes` of a valid spec.
 std::set<std::string> named_hosts(std::string_view spec);
 

@@ -114,6 +114,10 @@ TEST_CASE("suggest changes only what it must, in each notation") {
       {"[dc.a.racks]\nr1.managers = [{ count = 1 }, { count = 2, cpus = 4 }]\nr2.workers = 1\nr3.workers = 1\n",
        "[dc.a.racks]\nr1.managers = [{ count = 1 }, { count = 0, cpus = 4 }]\nr2.managers = 1\nr2.workers = 1\n"
        "r3.managers = 1\nr3.workers = 1\n"},
+      {"[eu]\na.managers = 3\nb = {  # second\n  workers = 1,\n}\nc.workers = 1\n",
+       "[eu]\na.managers = 1\nb = {  # second\n  managers = 1,\n  workers = 1,\n}\nc.managers = 1\nc.workers = 1\n"},
+      {"[[eu.a.managers]]\ncount = 3\n[eu.b]\nworkers = 1\n[eu.c]\nworkers = 1\n",
+       "[[eu.a.managers]]\ncount = 1\n[eu.b]\nmanagers = 1\nworkers = 1\n[eu.c]\nmanagers = 1\nworkers = 1\n"},
   };
   for (const auto& [before, after] : cases) {
     CHECK(suggested_spec(before) == after);

@@ -28,6 +28,19 @@ std::string changed(std::string_view text, const std::vector<KeyChange>& changes
   return toml_text::with_changes(text, changes).value_or("(refused)");
 }
 
+KeyChange set_before(Path path, std::string next) { return {Kind::set, std::move(path), {"2"}, std::move(next)}; }
+
+std::string with_crlf(std::string_view text) {
+  std::string result;
+  for (const char each : text) result += each == '\n' ? "\r\n" : std::string(1, each);
+  return result;
+}
+
+void check_both_breaks(std::string_view text, const std::vector<KeyChange>& changes, const std::string& expected) {
+  CHECK(changed(text, changes) == expected);
+  CHECK(changed(with_crlf(text), changes) == with_crlf(expected));
+}
+
 }  // namespace
 
 TEST_CASE("a changed TOML value keeps its place and its comment") {
@@ -94,6 +107,65 @@ TEST_CASE("a removed TOML table takes its sub-tables along") {
   CHECK(changed("[s] db = 1, a = 2\n", changes) == "[s] a = 2\n");
   CHECK(changed("[s] db = 1\n", changes) == "s = {}\n");
   CHECK(changed("[a] m = 1\n[b] m = 2\n", {drop({"a"})}) == "[b] m = 2\n");
+}
+
+TEST_CASE("a new TOML key can go before another one, however that is written") {
+  const std::vector changes{set_before({"a", "k"}, "b")};
+  check_both_breaks("[a]\nx = 1\n  b = 1\n", changes, "[a]\nx = 1\n  k = 2\n  b = 1\n");
+  check_both_breaks("a.b.c = 1\n", changes, "a.k = 2\na.b.c = 1\n");
+  check_both_breaks("a = { b = 1 }\n", changes, "a = { k = 2, b = 1 }\n");
+  check_both_breaks("[a.b]\nc = 1\n", changes, "[a]\nk = 2\n\n[a.b]\nc = 1\n");
+  check_both_breaks("[a]\n[a.b]\n", changes, "[a]\nk = 2\n[a.b]\n");
+  check_both_breaks("[a]\nx = 1\n", changes, "[a]\nx = 1\nk = 2\n");
+}
+
+TEST_CASE("a key that is added to an inline table of several lines gets a line of its own") {
+  const std::vector last{set({"a", "k"}, "2")}, first{set_before({"a", "k"}, "b")};
+  check_both_breaks("a = {\n\tb = 1,  # one\n}\n", last, "a = {\n\tb = 1,  # one\n\tk = 2,\n}\n");
+  check_both_breaks("a = {\n  b = 1  # one\n}\n", last, "a = {\n  b = 1,  # one\n  k = 2\n}\n");
+  check_both_breaks("a = {\n  b = 1, c = 1,\n}\n", last, "a = {\n  b = 1, c = 1,\n  k = 2,\n}\n");
+  check_both_breaks("a = { b = 1,\n      c = 1 }\n", last, "a = { b = 1,\n      c = 1,\n      k = 2 }\n");
+  check_both_breaks("a = {  # none\n}\n", last, "a = {  # none\n  k = 2,\n}\n");
+  check_both_breaks("a = {  # a\n  # b\n  b = 1,\n}\n", first, "a = {  # a\n  k = 2,\n  # b\n  b = 1,\n}\n");
+  check_both_breaks("a = { b = 1,\n      c = 1 }\n", first, "a = { b = 1,\n      k = 2,\n      c = 1 }\n");
+}
+
+TEST_CASE("a key that is removed from an inline table of several lines takes its line along, but no comment") {
+  const std::string text = "a = {\n  b = 1,\n  c = 1,  # one\n  d = 1,\n}\n";
+  check_both_breaks(text, {drop({"a", "b"}), drop({"a", "d"})}, "a = {\n  c = 1,  # one\n}\n");
+  check_both_breaks(text, {drop({"a", "c"})}, "a = {\n  b = 1,\n  # one\n  d = 1,\n}\n");
+  check_both_breaks(text, {drop({"a", "d"}), set({"a", "k"}, "2")}, "a = {\n  b = 1,\n  c = 1,  # one\n  k = 2,\n}\n");
+  check_both_breaks("a = {\n  b = 1,\n  c = 1\n}\n", {drop({"a", "c"})}, "a = {\n  b = 1\n}\n");
+  check_both_breaks(text, {set({"a"}, "2")}, "# one\na = 2\n");
+}
+
+TEST_CASE("a one-line zone stays on its line") {
+  const std::string zone = "[az-1] managers = 1  # one\n";
+  check_both_breaks(zone, {set({"az-1", "managers"}, "3")}, "[az-1] managers = 3  # one\n");
+  check_both_breaks(zone, {set({"az-1", "k"}, "2")}, "[az-1] managers = 1, k = 2  # one\n");
+  check_both_breaks(zone, {set_before({"az-1", "k"}, "managers")}, "[az-1] k = 2, managers = 1  # one\n");
+  check_both_breaks("[az-1] managers = 1, k = 2\n", {drop({"az-1", "k"})}, "[az-1] managers = 1\n");
+}
+
+TEST_CASE("a TOML path names an item by its index before all changes") {
+  const KeyChange split{Kind::set, {"l", "#1"}, {"7", "8"}};
+  check_both_breaks("l = [0, 1, { a = 1 }, 3]\n",
+                    {drop({"l", "#0"}), split, set({"l", "#2", "a"}, "2"), drop({"l", "#3"})},
+                    "l = [7, 8, { a = 2 }]\n");
+  check_both_breaks("l = [\n  0,\n  1,\n]\n", {split}, "l = [\n  0,\n  7,\n  8,\n]\n");
+  check_both_breaks("[[l]]\n[[l]]\n[l.t]\na = 1\n", {set({"l", "#0", "b"}, "2"), set({"l", "#1", "t", "a"}, "2")},
+                    "[[l]]\nb = 2\n[[l]]\n[l.t]\na = 2\n");
+  CHECK(changed("l = [0]\n", {split}) == "(refused)");
+}
+
+TEST_CASE("an appended TOML table gets a header, unless its list is written in brackets") {
+  const KeyChange table = append({"l"}, {"{ a = [1], b.c = { d = 2 } }"});
+  const std::string added = "\n[[l]]\na = [1]\nb.c = { d = 2 }\n";
+  check_both_breaks("x = 1\n", {table}, "x = 1\n" + added);
+  check_both_breaks("[[l]]\n[x]", {table}, "[[l]]\n[x]\n" + added);
+  check_both_breaks("[l]\na = [1, 2]\n", {table, drop({"l", "a", "#1"})}, "[[l]]\na = [1]\n" + added);
+  check_both_breaks("l = [{}]\n", {table}, "l = [{}, { a = [1], b.c = { d = 2 } }]\n");
+  CHECK(changed("l.a = 1\n", {table}) == "(refused)");
 }
 
 TEST_CASE("TOML that cannot be changed faithfully is refused") {

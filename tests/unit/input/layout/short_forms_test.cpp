@@ -5,7 +5,7 @@
 
 #include <set>
 
-#include "planner/input/layout/edit_heartbeat.hpp"
+#include "planner/base/docker/heartbeat.hpp"
 #include "planner/input/layout/edit_managers.hpp"
 #include "planner/input/layout/read_cluster.hpp"
 #include "tests/support/outcome.hpp"
@@ -131,7 +131,9 @@ TEST_CASE("a short form with two possible meanings is an error at its own line")
 }
 
 TEST_CASE("an edit changes a key where it is written") {
-  CHECK(layout::with_heartbeat("dispatcher_heartbeat = '5s'\n" + kZone, 20) ==
+  const toml_text::KeyChange heartbeat{.path = {"network", "dispatcher_heartbeat"},
+                                       .values = {'"' + docker::heartbeat_text(20) + '"'}};
+  CHECK(layout::with_spec_changes("dispatcher_heartbeat = '5s'\n" + kZone, {heartbeat}) ==
         "dispatcher_heartbeat = \"20s\"\n" + kZone);
   const toml_text::KeyChange append{toml_text::KeyChange::Kind::append, {"stack", "compose"}, {"'b.yml'"}};
   CHECK(layout::with_spec_changes("[cluster]\ncompose = ['a.yml']\n", {append}) ==
