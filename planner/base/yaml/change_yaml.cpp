@@ -1,5 +1,5 @@
 // Changes of keys are made in the tree, and yaml_rewrite brings the text in line with it. Changes in place need no
-// tree. Either result is read again.
+// tree. Either result is read again. A change of members has no intended tree, because its caller supplies the text.
 #include "planner/base/yaml/change_yaml.hpp"
 
 #include <algorithm>
@@ -8,6 +8,8 @@
 #include <utility>
 
 #include "planner/base/text/framed_text.hpp"
+#include "planner/base/text/size_limits.hpp"
+#include "planner/base/yaml/print_yaml.hpp"
 #include "planner/base/yaml/slot_edits.hpp"
 #include "planner/base/yaml/yaml_compare.hpp"
 #include "planner/base/yaml/yaml_rewrite.hpp"
@@ -125,6 +127,24 @@ void remove_entries(const YamlSource& source, const Slot& collection, const std:
   edits.change_entries(collection, members, {});
 }
 
+/// Returns the index of the entry that the mapping itself has for the key, or the number of its entries.
+std::size_t index_of_key(const YamlSource& source, const Slot& map, std::string_view key) {
+  const std::size_t size = source.nodes()[map.node].children.size() / 2;
+  for (std::size_t i = 0; i < size; ++i)
+    if (const YamlNode& each = source.key_of(map, i); each.text == key && !each.is_merge_key()) return i;
+  return size;
+}
+
+/// Turns the change into one that adds the last key of its path, with the new members as its value.
+void move_to_parent(MemberChange& change, const YamlStyle& style) {
+  std::string entry = yaml_quote(change.path.back()) + ':';
+  for (const std::string& member : change.written)
+    entry += style.indented(change.key ? member : item_text(member), style.step());
+  if (!change.written.empty()) change.written = {std::move(entry)};
+  change.key = std::move(change.path.back());
+  change.path.pop_back();
+}
+
 }  // namespace
 
 std::optional<std::string> with_changes(std::string_view yaml, std::span<const KeyChange> changes) {
@@ -178,6 +198,33 @@ std::optional<std::string> with_changes_in_place(std::string_view yaml, std::spa
   const YamlReading after = read_yaml(result, "");
   if (!after.root || has_new_refusals(before, after) || !has_its_comments(rewritten)) return {};
   return result;
+}
+
+std::optional<std::string> with_members(std::string_view yaml, MemberChange change) {
+  const std::string framed = text::framed(yaml);
+  if (read_yaml_nodes(framed, text::kDeepestYaml).mistake) return {};
+
+  const YamlSource source(framed);
+  Slot slot = source.root();
+  for (std::size_t depth = 0; depth < change.path.size(); ++depth) {
+    const YamlNode& map = source.nodes()[slot.node];
+    if (slot.is_alias || !map.is_mapping()) return {};
+    const std::vector<Slot> entries = source.slots_in(slot);
+    if (const std::size_t index = index_of_key(source, slot, change.path[depth]); index < entries.size()) {
+      slot = entries[index];
+      continue;
+    }
+    if (map.in_brackets) return {};
+    while (change.path.size() > depth) move_to_parent(change, YamlStyle(source));
+  }
+  const YamlNode& node = source.nodes()[slot.node];
+  if (slot.is_alias || !(change.key ? node.is_mapping() : node.is_sequence())) return {};
+
+  const std::size_t size = source.slots_in(slot).size();
+  const std::size_t first = change.key ? index_of_key(source, slot, *change.key) : std::min(change.first, size);
+  SlotEdits edits(source);
+  edits.splice(slot, first, std::min(change.key ? 1 : change.count, size - first), change.written);
+  return text::unframed(edits.result(), yaml);
 }
 
 }  // namespace planner::yaml

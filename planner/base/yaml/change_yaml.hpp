@@ -41,4 +41,20 @@ struct PlaceChange {
 /// valid.
 std::optional<std::string> with_changes_in_place(std::string_view yaml, std::span<const PlaceChange> changes);
 
+/// A MemberChange puts YAML text into a mapping or list where that is written, so it also affects every alias of it.
+struct MemberChange {
+  /// The keys lead from the root to the mapping or list, and through no alias. Missing keys are created.
+  std::vector<std::string> path;
+  /// In a mapping, the entry with this key is replaced. Without such an entry, the text goes at the end.
+  std::optional<std::string> key = {};
+  /// In a list, `count` items are replaced from the index `first` on. By default, the text goes at the end.
+  std::size_t first = std::string::npos, count = 0;
+  /// Each text is an entry with its key, or an item without its dash. It must be valid in the style, block or flow, of
+  /// the mapping or list. The comments in the lines of a replaced member are replaced too.
+  std::vector<std::string> written = {};
+};
+
+/// Returns the edited text, or nullopt if `yaml` is not valid or the path leads to something else.
+std::optional<std::string> with_members(std::string_view yaml, MemberChange change);
+
 }  // namespace planner::yaml

@@ -105,15 +105,18 @@ void SlotEdits::remove_lines(const Member& member, const Member* next) {
   put(text::before_blanks(text_, slot.begin), end, left);
 }
 
-/// Removes members of a block collection. A block cannot be empty, so it becomes {} or [] if nothing is left.
+/// A block cannot be empty, so it becomes {} or [] if nothing is left.
+void SlotEdits::write_empty(const Slot& collection) {
+  const std::string brackets = source_.nodes()[collection.node].is_mapping() ? "{}" : "[]";
+  if (collection.role == Slot::Role::root)
+    insert(text::end_of_line_above(text_, collection.content), style_.new_line(0) + brackets);
+  else
+    insert(collection.lead, ' ' + brackets);
+}
+
+/// Removes members of a block collection.
 void SlotEdits::remove_members(const Slot& collection, std::span<const Member> members, bool gains) {
-  if (!gains && std::ranges::all_of(members, &Member::removed)) {
-    const std::string brackets = source_.nodes()[collection.node].is_mapping() ? "{}" : "[]";
-    if (collection.role == Slot::Role::root)
-      insert(text::end_of_line_above(text_, collection.content), style_.new_line(0) + brackets);
-    else
-      insert(collection.lead, ' ' + brackets);
-  }
+  if (!gains && std::ranges::all_of(members, &Member::removed)) write_empty(collection);
   for (std::size_t i = 0; i < members.size(); ++i)
     if (members[i].removed) remove_lines(members[i], i + 1 < members.size() ? &members[i + 1] : nullptr);
 }
@@ -171,6 +174,34 @@ void SlotEdits::change_items(const Slot& list, std::span<const Member> items,
     for (const YamlValue* item : added[i])
       insert(i == 0 ? text::end_of_line(text_, list.lead) : source_.end_of_lines(items[i - 1].slot),
              style_.item_lines(*item, items.front().slot.indent));
+}
+
+std::size_t SlotEdits::end_of_block(const Slot& collection) const {
+  if (collection.role != Slot::Role::root) return source_.end_of_lines(collection);
+  return text_.ends_with('\n') ? text::end_of_line_above(text_, text_.size()) : text_.size();
+}
+
+void SlotEdits::splice(const Slot& collection, std::size_t first, std::size_t count,
+                       std::span<const std::string> written) {
+  const YamlNode& node = source_.nodes()[collection.node];
+  const std::vector<Slot> slots = source_.slots_in(collection);
+  if (node.in_brackets) {
+    std::vector<Member> members;
+    for (std::size_t i = 0; i < slots.size(); ++i) members.push_back({slots[i], i >= first && i < first + count, true});
+    std::vector<std::vector<std::string>> added(slots.size() + 1);
+    added[first].assign(written.begin(), written.end());
+    return change_in_brackets(collection, members, std::move(added));
+  }
+  if (written.empty() && count == slots.size()) write_empty(collection);
+  const bool appends = first == slots.size();
+  const std::size_t begin = appends ? end_of_block(collection) : text::end_of_line_above(text_, slots[first].begin);
+  const std::size_t end = count == 0 ? begin : source_.end_of_lines(slots[first + count - 1]);
+  // A blank line sets off a new section of the file.
+  std::string lines = appends && collection.role == Slot::Role::root && !written.empty() ? style_.new_line(0) : "";
+  for (const std::string& member : written)
+    lines += style_.indented(node.is_mapping() ? member : item_text(member), slots.front().indent);
+  drop_comments(begin, end);
+  put(begin, end, std::move(lines));
 }
 
 }  // namespace planner::yaml

@@ -45,6 +45,10 @@ class SlotEdits {
   void change_items(const Slot& list, std::span<const Member> items,
                     const std::vector<std::vector<const YamlValue*>>& added);
 
+  /// Puts YAML texts in place of `count` members from the index `first` on, and of the comments in their lines. A text
+  /// has no indentation, and an item no dash.
+  void splice(const Slot& collection, std::size_t first, std::size_t count, std::span<const std::string> written);
+
   /// Returns whether some edits change the same text. Then there is no result.
   bool overlap() const { return text::overlap(edits_); }
   std::string result() const { return text::apply_edits(text_, edits_); }
@@ -58,6 +62,8 @@ class SlotEdits {
   void drop_comments(std::size_t begin, std::size_t end);
   void replace_in_brackets(const Slot& slot, const std::string& value);
   void remove_lines(const Member& member, const Member* next);
+  void write_empty(const Slot& collection);
+  std::size_t end_of_block(const Slot& collection) const;
   void remove_members(const Slot& collection, std::span<const Member> members, bool gains);
   void change_in_brackets(const Slot& collection, std::span<const Member> members,
                           std::vector<std::vector<std::string>> added);

@@ -32,6 +32,15 @@ bool can_be_copied(std::string_view written, bool in_brackets) {
   return written.find_first_of(",[]{}?") == std::string_view::npos && written.front() != ':';
 }
 
+std::string indented_lines(std::string_view written, std::size_t indent, std::string_view line_break) {
+  std::string lines;
+  for (std::size_t at = 0; at < written.size(); at = text::next_line(written, at)) {
+    const std::string_view line = written.substr(at, text::end_of_line(written, at) - at);
+    lines.append(line_break).append(line.empty() ? 0 : indent, ' ').append(line);
+  }
+  return lines;
+}
+
 }  // namespace
 
 YamlStyle::YamlStyle(const YamlSource& source) : source_(source), line_break_(text::line_break_of(source.text())) {
@@ -118,6 +127,14 @@ std::string YamlStyle::lines(const YamlValue& collection, std::size_t indent) co
   for (const YamlValue& item : collection.items) text += item_lines(item, indent);
   for (const YamlField& entry : collection.entries) text += entry_lines(entry, indent);
   return text;
+}
+
+std::string YamlStyle::indented(std::string_view written, std::size_t indent) const {
+  return indented_lines(written, indent, line_break_);
+}
+
+std::string item_text(std::string_view written) {
+  return indented_lines(written, kDashWidth, "\n").replace(0, 1 + kDashWidth, "- ");
 }
 
 }  // namespace planner::yaml

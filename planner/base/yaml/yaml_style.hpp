@@ -38,6 +38,8 @@ class YamlStyle {
   std::string after_dash(const YamlValue& value, std::size_t indent) const;
   /// Formats all entries of a mapping, or all items of a list, in block style.
   std::string lines(const YamlValue& collection, std::size_t indent) const;
+  /// Indents YAML text whose lines end in LF.
+  std::string indented(std::string_view written, std::size_t indent) const;
 
  private:
   void measure(const Slot& map, bool& has_step, bool& has_dash);
@@ -50,6 +52,9 @@ class YamlStyle {
   /// A mapping is indented `step_` spaces further than its key, and a list `dash_step_` spaces.
   std::size_t step_ = 2, dash_step_ = 2;
 };
+
+/// Turns the YAML text of a value into that of an item in block style.
+std::string item_text(std::string_view written);
 
 /// Returns whether the value is a mapping or list that is not empty.
 inline bool has_content(const YamlValue& value) { return !value.items.empty() || !value.entries.empty(); }

@@ -21,9 +21,9 @@ void fit_version(Fitting& fitting) {
   constexpr std::array<std::string_view, 9> kUsable{"3", "3.6", "3.7", "3.8", "3.9", "3.10", "3.11", "3.12", "3.13"};
   const std::optional<std::string> version = fitting.old.version();
   if (!version)
-    fitting.lines.remove({}, "version");
+    fitting.stack.remove({}, "version");
   else if (std::ranges::count(kUsable, *version) > 0)
-    fitting.lines.set({}, "version", yaml::new_text(*version));
+    fitting.stack.set({}, "version", yaml::new_text(*version));
   else
     fitting.remark(fmt::format(
         "Your file has version {}. Change it to \"3.8\", because docker stack deploy merges only files of one version.",
@@ -45,7 +45,7 @@ std::vector<std::string> take_other_names(OldService& old) {
 
 /// The recipe's own network carries the same data as those of the old service, so it gets their encryption and MTU.
 void copy_network_options(Fitting& fitting, const std::vector<OldSetting>& joined) {
-  const std::string& own = fitting.lines.original_value({"networks"}).entries.front().key;
+  const std::string& own = fitting.stack.original_value({"networks"}).entries.front().key;
   std::vector<std::string> names{"default"};
   if (!joined.empty()) names.clear();
   for (const OldSetting& network : joined) names.push_back(network.name);
@@ -62,7 +62,7 @@ void copy_network_options(Fitting& fitting, const std::vector<OldSetting>& joine
     const YamlValue* options = definition->get("driver_opts");
     for (const char* key : {"encrypted", "com.docker.network.driver.mtu"})
       if (const YamlValue* value = options == nullptr ? nullptr : options->get(key))
-        fitting.lines.set({"networks", own, "driver_opts"}, key, *value);
+        fitting.stack.set({"networks", own, "driver_opts"}, key, *value);
   }
 }
 
@@ -89,10 +89,10 @@ void fit_networks(Fitting& fitting) {
     yaml::add_if_any(yaml::add(networks, network.name, yaml::new_mapping()), "aliases", std::move(aliases));
     copy_definition(fitting, "networks", network.name);
   }
-  const YamlValue& front = fitting.lines.original_value(fitting.front());
+  const YamlValue& front = fitting.stack.original_value(fitting.front());
   for (const YamlValue& own : front.get("networks")->items)
     if (own.text != "default") yaml::set(networks, own.text, yaml::new_mapping());
-  fitting.lines.set(fitting.front(), "networks", networks);
+  fitting.stack.set(fitting.front(), "networks", networks);
 }
 
 /// Accepts only a number or a variable that Docker interpolates, because the text becomes part of a script.
@@ -116,9 +116,9 @@ void move_routes(Fitting& fitting) {
     return each.kind == Kind::label && each.name.starts_with("traefik.");
   };
   for (const OldSetting& label : fitting.old.take_if(is_route)) {
-    RecipeLines::Path labels = fitting.front();
+    RecipeStack::Path labels = fitting.front();
     labels.insert(labels.end(), label.path.begin(), label.path.end() - 1);
-    fitting.lines.set(labels, label.name, label.value);
+    fitting.stack.set(labels, label.name, label.value);
   }
 }
 
@@ -142,7 +142,7 @@ void fit_proxy(Fitting& fitting, int default_port, std::optional<OldSetting> por
   if (port && is_port_text(port->value.text)) {
     if (port->value.text != listening) fitting.old.note_copy_of(*port);
     listening = port->value.text;
-    fitting.lines.replace(fmt::format("bind :{}", default_port), "bind :" + listening);
+    fitting.stack.replace(fmt::format("bind :{}", default_port), "bind :" + listening);
   } else if (port) {
     fitting.old.leave(std::move(*port));
   }
@@ -152,7 +152,7 @@ void fit_proxy(Fitting& fitting, int default_port, std::optional<OldSetting> por
     return each.kind == Kind::port && !leads_elsewhere(each, listening) && !(opens_more && is_host_port(each));
   };
   for (const OldSetting& published : fitting.old.take_if(is_served))
-    fitting.lines.append(fitting.front(), "ports", published.value);
+    fitting.stack.append(fitting.front(), "ports", published.value);
   move_routes(fitting);
 }
 

@@ -42,7 +42,7 @@ void fit_other_variables(Fitting& fitting, const MemberVariables& variables, boo
     const bool is_in_file = !variable.env_file.empty();
     const bool is_passed_on = !is_reserved_by_members(variable.name, variables) &&
                               (is_known || has_scripts || is_in_file) && !docker::holds_variable(variable.name);
-    if (is_passed_on && !is_in_file) fitting.lines.set({"x-settings"}, variable.name, variable.value);
+    if (is_passed_on && !is_in_file) fitting.stack.set({"x-settings"}, variable.name, variable.value);
     if (!is_passed_on || !(is_known || fitting.image.is_official())) fitting.old.leave(std::move(variable));
   }
 }

@@ -69,7 +69,7 @@ bool is_creation_variable(const OldSetting& setting) {
 /// that the members get.
 void require_root_password(Fitting& fitting, const std::vector<OldSetting>& given) {
   if (given.empty()) {
-    fitting.lines.set({"x-settings"}, "MARIADB_ROOT_PASSWORD", required_password("MARIADB_ROOT_PASSWORD"));
+    fitting.stack.set({"x-settings"}, "MARIADB_ROOT_PASSWORD", required_password("MARIADB_ROOT_PASSWORD"));
     fitting.warn(fmt::format(
         "{} had no root password that the recipe can read, and the recipe needs one. Set MARIADB_ROOT_PASSWORD in your "
         "variables.",
@@ -79,24 +79,24 @@ void require_root_password(Fitting& fitting, const std::vector<OldSetting>& give
   const OldSetting& only = given.front();
   const std::string variable = only_variable_of(only.value.text);
   if (given.size() == 1 && only.env_file.empty() && !variable.empty() && may_be_empty(only.value.text))
-    fitting.lines.set({"x-settings"}, only.name, required_password(variable));
+    fitting.stack.set({"x-settings"}, only.name, required_password(variable));
 }
 
 /// The entrypoint of the official image creates the database, so its variables keep their names. Returns the variables
 /// that the members cannot use.
 std::vector<OldSetting> fit_creation_variables(Fitting& fitting) {
-  for (const yaml::YamlField& own : fitting.lines.original_value({"x-settings"}).entries)
-    if (own.key.starts_with("MARIADB_")) fitting.lines.remove({"x-settings"}, own.key);
+  for (const yaml::YamlField& own : fitting.stack.original_value({"x-settings"}).entries)
+    if (own.key.starts_with("MARIADB_")) fitting.stack.remove({"x-settings"}, own.key);
 
   std::vector<OldSetting> for_root, unusable;
   for (OldSetting& variable : fitting.old.take_if(is_creation_variable)) {
     const std::string& value = variable.value.text;
     if (!can_use_variable(fitting, variable)) {
-      if (!variable.env_file.empty()) fitting.lines.set({"x-settings"}, variable.name, yaml::new_text(""));
+      if (!variable.env_file.empty()) fitting.stack.set({"x-settings"}, variable.name, yaml::new_text(""));
       unusable.push_back(std::move(variable));
       continue;
     }
-    if (variable.env_file.empty()) fitting.lines.set({"x-settings"}, variable.name, variable.value);
+    if (variable.env_file.empty()) fitting.stack.set({"x-settings"}, variable.name, variable.value);
     if (!value.empty() && stackfile::is_password_variable(variable.name)) for_root.push_back(std::move(variable));
   }
   require_root_password(fitting, for_root);
@@ -121,7 +121,7 @@ ImageTag tag_for(const ImageTag& old, const ImageTag& own) {
 
 /// Returns false if the recipe runs an earlier series than the old server.
 bool fit_mariadb_release(Fitting& fitting) {
-  const std::string& image = fitting.lines.original_value({"x-member", "image"}).text;
+  const std::string& image = fitting.stack.original_value({"x-member", "image"}).text;
   const ImageTag own = read_tag(std::string_view(image).substr(image.find(':') + 1));
   const ImageTag old = read_tag(fitting.image.tag);
   if (stackfile::changes_product(fitting.recipe, fitting.old.service())) {
@@ -141,7 +141,7 @@ bool fit_mariadb_release(Fitting& fitting) {
     return false;
   }
   const ImageTag tag = tag_for(old, own);
-  fitting.lines.set({"x-member"}, "image", yaml::new_text("mariadb:" + tag.release_text()));
+  fitting.stack.set({"x-member"}, "image", yaml::new_text("mariadb:" + tag.release_text()));
   const std::string runs = "The recipe runs MariaDB " + tag.release_text();
   if (docker::holds_variable(fitting.image.written))
     fitting.warn("The recipe does not follow the variable in your image, and takes its default for your release.");
@@ -161,7 +161,7 @@ void fit_character_set(Fitting& fitting) {
                                      std::pair("MARIADB_COLLATE", "--collation-server=")}) {
     const OldSetting* variable = fitting.old.find(Kind::variable, name);
     if (variable == nullptr || may_be_empty(variable->value.text)) continue;
-    fitting.lines.append({"x-member"}, "command", yaml::new_text(option + variable->value.text));
+    fitting.stack.append({"x-member"}, "command", yaml::new_text(option + variable->value.text));
     fitting.old.note_copy_of(*variable);
     fitting.old.take(Kind::variable, name);
   }
@@ -173,7 +173,7 @@ void fit_server_options(Fitting& fitting, const std::vector<std::string>& words)
     if (option.name == "--port") {
       port = {Kind::option, option.name, {"command"}, yaml::new_text(option.value), "", option.words};
     } else if (suits_galera(option)) {
-      for (const std::string& word : option.words) fitting.lines.append({"x-member"}, "command", yaml::new_text(word));
+      for (const std::string& word : option.words) fitting.stack.append({"x-member"}, "command", yaml::new_text(word));
     } else {
       fitting.old.leave_option(std::move(option.name), std::move(option.value), std::move(option.words));
     }

@@ -48,7 +48,9 @@ void warn_of_mounts(Fitting& fitting, bool was_pinned) {
 /// Gives all services of the recipe the constraint. Returns false if Traefik, which needs managers, cannot have it.
 bool carry_over(Fitting& fitting, const std::string& constraint) {
   if (fitting.recipe.name == "traefik" && constraint.starts_with("node.role")) return constraint.ends_with("manager");
-  fitting.lines.replace("constraints: [", fmt::format("constraints: [{}, ", constraint));
+  for (const yaml::YamlField& service : fitting.stack.original_value({"services"}).entries)
+    if (service.value.get("deploy")->get("placement") != nullptr)
+      fitting.stack.set_items({"services", service.key, "deploy", "placement", "constraints"}, 0, 0, {constraint});
   return true;
 }
 
@@ -64,8 +66,8 @@ bool remove_replaced_constraints(Fitting& fitting, std::vector<YamlValue>& const
     return true;
   });
   if (!is_proxy && !carried.empty()) {
-    fitting.lines.set_lines({"services", std::string(fitting.recipe.service), "deploy"}, "placement",
-                            fmt::format("placement: {{constraints: [{}]}}", fmt::join(carried, ", ")));
+    fitting.stack.set_written({"services", std::string(fitting.recipe.service), "deploy"}, "placement",
+                              fmt::format("placement: {{constraints: [{}]}}", fmt::join(carried, ", ")));
     fitting.warn(fmt::format("The recipe keeps the constraint {}, so its three nodes must meet that.",
                              text::enumerate(carried)));
   }

@@ -57,17 +57,17 @@ FilePlaces places_of_members(const Fitting& fitting) {
 bool fit_credential_variable(Fitting& fitting, const std::string& name, const std::string& bitnami) {
   std::optional<OldSetting> variable = fitting.old.take(Kind::variable, name);
   if (!variable && !fitting.image.is_official()) variable = fitting.old.take(Kind::variable, bitnami);
-  fitting.lines.remove({"x-settings"}, name);  // An env file or the default then decides, as before.
+  fitting.stack.remove({"x-settings"}, name);  // An env file or the default then decides, as before.
   if (!variable) return false;
   const bool has_value = !variable->value.text.empty();
   if (has_value && name.ends_with("_FILE") &&
       !move_file_at(fitting, places_of_members(fitting), variable->value.text)) {
-    if (!variable->env_file.empty()) fitting.lines.set({"x-settings"}, name, yaml::new_text(""));
+    if (!variable->env_file.empty()) fitting.stack.set({"x-settings"}, name, yaml::new_text(""));
     fitting.old.leave(std::move(*variable));
     return false;
   }
   if (variable->env_file.empty() || variable->name != name) {
-    fitting.lines.set({"x-settings"}, name, variable->value);
+    fitting.stack.set({"x-settings"}, name, variable->value);
     fitting.old.note_copy_of(*variable);
   }
   return has_value;
@@ -81,7 +81,7 @@ void require_password_variable(Fitting& fitting) {
   });
   if (password == all.end() || !password->env_file.empty() || !may_be_empty(password->value.text)) return;
   if (const std::string name = only_variable_of(password->value.text); !name.empty())
-    fitting.lines.set({"x-settings"}, "POSTGRES_PASSWORD", required_password(name));
+    fitting.stack.set({"x-settings"}, "POSTGRES_PASSWORD", required_password(name));
 }
 
 void fit_credentials(Fitting& fitting) {
@@ -94,7 +94,7 @@ void fit_credentials(Fitting& fitting) {
       require_password_variable(fitting);
       continue;
     }
-    fitting.lines.set({"x-settings"}, name, yaml::new_text("${POSTGRES_PASSWORD:?the recipe needs one}"));
+    fitting.stack.set({"x-settings"}, name, yaml::new_text("${POSTGRES_PASSWORD:?the recipe needs one}"));
     fitting.warn(fmt::format(
         "{} had no password that the recipe can read, and the recipe needs one. Set POSTGRES_PASSWORD in your "
         "variables, and give it to the clients.",
@@ -131,7 +131,7 @@ void fit_image(Fitting& fitting) {
   const int major = written == 0 ? kNewestMajor : std::clamp(written, kOldestMajor, kNewestMajor);
   const bool is_in_variable = written == 0 && docker::holds_variable(fitting.image.written);
   const std::string value = is_in_variable ? "${POSTGRES_MAJOR:?set it to your major version}" : std::to_string(major);
-  fitting.lines.set({"x-settings"}, "POSTGRES_MAJOR", yaml::new_text(value));
+  fitting.stack.set({"x-settings"}, "POSTGRES_MAJOR", yaml::new_text(value));
   if (major != written)
     fitting.written.other_release =
         fmt::format("it has PostgreSQL {} to {}, and you run {}", kOldestMajor, kNewestMajor,
@@ -157,16 +157,20 @@ void fit_image(Fitting& fitting) {
     fitting.warn("The recipe's image has pgvector too, but its release may be older than yours.");
 }
 
+void edit_patroni(Fitting& fitting, const std::function<void(RecipeStack&)>& edit) {
+  fitting.stack.edit_nested({"x-member-environment"}, "PATRONI_CONFIGURATION", edit);
+}
+
 /// Patroni gives all members the parameters of this section, also those that must be the same on each.
 void fit_parameters(Fitting& fitting, const std::vector<std::string>& words) {
-  const RecipeLines::Path parameters{
-      "x-member-environment", "PATRONI_CONFIGURATION", "bootstrap", "dcs", "postgresql", "parameters"};
+  const RecipeStack::Path parameters{"bootstrap", "dcs", "postgresql", "parameters"};
   std::optional<OldSetting> port = fitting.old.take(Kind::variable, "PGPORT");
   for (PostgresOption& option : postgres_options_in(words)) {
     if (option.name == "port")
       port = {Kind::option, option.name, {"command"}, yaml::new_text(option.value), "", option.words};
     else if (suits_patroni(option) && option.value.find("{{") == std::string::npos)
-      fitting.lines.set(parameters, option.name, yaml::new_text(option.value));
+      edit_patroni(fitting,
+                   [&](RecipeStack& patroni) { patroni.set(parameters, option.name, yaml::new_text(option.value)); });
     else
       fitting.old.leave_option(std::move(option.name), std::move(option.value), std::move(option.words));
   }
@@ -213,7 +217,8 @@ void fit_encoding_and_locale(Fitting& fitting) {
       fitting.old.take(Kind::variable, name);
     }
   if (!has("{encoding:")) entries->insert(entries->begin(), "{encoding: UTF8}");
-  fitting.lines.replace("initdb: [{encoding: UTF8},", fmt::format("initdb: [{},", fmt::join(*entries, ", ")));
+  // The recipe's first entry is its own encoding.
+  edit_patroni(fitting, [&](RecipeStack& patroni) { patroni.set_items({"bootstrap", "initdb"}, 0, 1, *entries); });
 }
 
 /// The members have volumes of their own for the folder that PGDATA names.

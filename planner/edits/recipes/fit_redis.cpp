@@ -103,7 +103,7 @@ std::optional<RedisPassword> fit_options(Fitting& fitting, const ServerArguments
       fitting.old.leave_option(option.name, option.value(), option.words());
   }
   fit_proxy(fitting, 6379, std::move(port));
-  fitting.lines.set({"x-settings"}, "REDIS_OPTIONS", yaml::new_text(fmt::format("{}", fmt::join(kept, " "))));
+  fitting.stack.set({"x-settings"}, "REDIS_OPTIONS", yaml::new_text(fmt::format("{}", fmt::join(kept, " "))));
   return password;
 }
 
@@ -127,7 +127,7 @@ void take_repetitions(Fitting& fitting, const RedisPassword& password) {
 void fit_variables(Fitting& fitting) {
   pass_on_env_files(fitting, {"x-member"});
   if (const std::optional<OldSetting> zone = fitting.old.take(Kind::variable, "TZ"); zone && zone->env_file.empty())
-    fitting.lines.set({"x-settings"}, zone->name, zone->value);
+    fitting.stack.set({"x-settings"}, zone->name, zone->value);
   if (!fitting.image.is_official()) return;
   take_unread_variables(fitting, kUnreadByRedis);
   const bool is_valkey = replaces_valkey(fitting);
@@ -198,12 +198,12 @@ void require_password_if_uncertain(Fitting& fitting, RedisPassword& password) {
 
 void write_password(Fitting& fitting, const RedisPassword& password) {
   if (password.is_in_env_file)
-    fitting.lines.remove({"x-settings"}, "REDIS_PASSWORD");
+    fitting.stack.remove({"x-settings"}, "REDIS_PASSWORD");
   else
-    fitting.lines.set({"x-settings"}, "REDIS_PASSWORD", password.value);
+    fitting.stack.set({"x-settings"}, "REDIS_PASSWORD", password.value);
   const OldSetting* unused = fitting.old.find(Kind::variable, "REDIS_PASSWORD_FILE");
   if (!password.file.empty() || (unused != nullptr && !unused->env_file.empty()))
-    fitting.lines.set({"x-settings"}, "REDIS_PASSWORD_FILE", yaml::new_text(password.file));
+    fitting.stack.set({"x-settings"}, "REDIS_PASSWORD_FILE", yaml::new_text(password.file));
   if (password.value.text.empty() && password.file.empty() && fitting.old.find(Kind::variable, "REDIS_PASSWORD"))
     fitting.warn(fmt::format(
         "{} had no password, because the official image does not read REDIS_PASSWORD. The recipe has none either, "

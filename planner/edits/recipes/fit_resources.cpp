@@ -47,9 +47,9 @@ void fit_resources(Fitting& fitting, const Companion& companion) {
     if (yaml::is_empty(*limits)) yaml::take(resources->value, "limits");
   }
   if (yaml::is_empty(resources->value)) return;
-  for (RecipeLines::Path member : fitting.members()) {
+  for (RecipeStack::Path member : fitting.members()) {
     member.emplace_back("deploy");
-    fitting.lines.set(member, "resources", resources->value);
+    fitting.stack.set(member, "resources", resources->value);
   }
 }
 

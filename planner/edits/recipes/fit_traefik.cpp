@@ -6,6 +6,7 @@
 
 #include "planner/base/catalogue/volume_storage.hpp"
 #include "planner/base/docker/variables.hpp"
+#include "planner/base/yaml/print_yaml.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/edits/recipes/fit_traefik_labels.hpp"
 #include "planner/edits/recipes/fitting.hpp"
@@ -25,12 +26,19 @@ constexpr std::string_view kCertificateMark = "# acme";  // The mark ends the li
 
 bool has_part(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
 
+RecipeStack::Path command_path() { return {"services", "traefik", "command"}; }
+
+/// Counts the example flags, which give way to the user's. They stand on consecutive lines under "# Your own flags".
+std::size_t count_examples(const std::vector<yaml::YamlValue>& items) {
+  std::size_t count = 0;
+  while (count < items.size() && items[count].where.line == items.front().where.line + static_cast<int>(count)) ++count;
+  return count;
+}
+
 Flags flags_of_recipe(const Fitting& fitting) {
-  const RecipeLines now(fitting.lines.text());
-  const yaml::YamlValue& command = now.original_value({"services", "traefik", "command"});
+  const std::vector<yaml::YamlValue> items = fitting.stack.value(command_path()).items;
   std::vector<std::string> words;
-  words.reserve(command.items.size());
-  for (const yaml::YamlValue& item : command.items) words.push_back(item.text);
+  for (std::size_t i = count_examples(items); i < items.size(); ++i) words.push_back(items[i].text);
   return traefik::read_flags(words);
 }
 
@@ -51,11 +59,20 @@ void leave_flags(Fitting& fitting, const Flags& flags) {
     fitting.old.leave_option(flag.name.empty() ? "" : "--" + flag.name, flag.value, {flag.text()});
 }
 
+void set_flags(Fitting& fitting, std::size_t first, std::size_t count, const Flags& flags) {
+  std::vector<std::string> items;
+  items.reserve(flags.size());
+  for (const Flag& flag : flags) items.push_back(yaml::yaml_quote(flag.text()));
+  fitting.stack.set_items(command_path(), first, count, std::move(items));
+}
+
+/// Replaces the recipe's consecutive flags that contain `part`.
 void replace_flags(Fitting& fitting, std::string_view part, const Flags& flags) {
-  std::vector<std::string> texts;
-  texts.reserve(flags.size());
-  for (const Flag& flag : flags) texts.push_back(flag.text());
-  fitting.lines.replace_items({"services", "traefik", "command"}, part, texts);
+  const std::vector<yaml::YamlValue> items = fitting.stack.value(command_path()).items;
+  std::size_t first = count_examples(items), count = 0;
+  while (first < items.size() && !has_part(items[first].text, part)) ++first;
+  while (first + count < items.size() && has_part(items[first + count].text, part)) ++count;
+  set_flags(fitting, first, count, flags);
 }
 
 /// Removes the flags for which `wanted` holds, and returns them.
@@ -157,7 +174,7 @@ void fit_resolvers(Fitting& fitting, Flags& flags, const Flags& own) {
   replace_flags(fitting, "--certificatesresolvers.le.", fitted);
 
   if (std::ranges::all_of(resolvers, [](const auto& resolver) { return resolver.second; })) {
-    fitting.lines.remove_lines(resolvers.empty() ? is_for_certificates : is_for_challenge);
+    fitting.stack.leave_out(resolvers.empty() ? is_for_certificates : is_for_challenge);
     return;
   }
   const std::string entry_point = named.empty() ? entry_point_for_challenge(fitting, flags) : named.back().value;
@@ -168,7 +185,7 @@ void fit_resolvers(Fitting& fitting, Flags& flags, const Flags& own) {
                     "certificate is issued.",
                     entry_point));
   replace_flags(fitting, ".allowACMEByPass", {{fmt::format("entrypoints.{}.allowACMEByPass", entry_point), "true"}});
-  fitting.lines.set({"services", "traefik", "deploy", "labels"}, "traefik.http.routers.traefik-challenge.entrypoints",
+  fitting.stack.set({"services", "traefik", "deploy", "labels"}, "traefik.http.routers.traefik-challenge.entrypoints",
                     yaml::new_text(entry_point));
 }
 
@@ -257,7 +274,7 @@ void fit_traefik_variables(Fitting& fitting, bool had_flags) {
     if ((!had_flags && variable.name.starts_with("TRAEFIK_")) || docker::holds_variable(variable.name))
       fitting.old.leave(std::move(variable));
     else if (variable.env_file.empty())
-      fitting.lines.set({"services", "traefik", "environment"}, variable.name, variable.value);
+      fitting.stack.set({"services", "traefik", "environment"}, variable.name, variable.value);
   }
 }
 
@@ -268,8 +285,8 @@ void fit_ports(Fitting& fitting) {
   const bool on_host =
       fitting.old.find(Kind::key, "network_mode") != nullptr || std::ranges::any_of(fitting.old.as_read().all, is_host);
   if (ports.empty() && on_host) return;
-  fitting.lines.remove(fitting.front(), "ports");
-  for (const OldSetting& port : ports) fitting.lines.append(fitting.front(), "ports", port.value);
+  fitting.stack.remove(fitting.front(), "ports");
+  for (const OldSetting& port : ports) fitting.stack.append(fitting.front(), "ports", port.value);
 }
 
 /// Moves the recipe's own entry point to another port if the user publishes its usual one or names it in a flag.
@@ -286,13 +303,13 @@ void fit_inner_port(Fitting& fitting, const Flags& flags) {
     return std::ranges::any_of(flags, names_port) || std::ranges::any_of(fitting.old.service().ports, leads_to_port);
   };
   while (port > 1 && is_taken()) --port;  // Traefik opens 8080 by itself.
-  fitting.lines.replace(fmt::format(":{}", kUsualPort), fmt::format(":{}", port));
-  fitting.lines.replace(fmt::format("port: \"{}\"", kUsualPort), fmt::format("port: \"{}\"", port));
+  fitting.stack.replace(fmt::format(":{}", kUsualPort), fmt::format(":{}", port));
+  fitting.stack.set(fitting.front_labels(), "traefik.http.services.traefik-tasks.loadbalancer.server.port",
+                    yaml::new_text(std::to_string(port)));
 }
 
 void fit_flags(Fitting& fitting, Flags flags) {
   fit_inner_port(fitting, flags);
-  fitting.lines.set_first_group({"services", "traefik", "command"}, {});
   const Flags own = flags_of_recipe(fitting);
   use_swarm_provider(fitting, flags);
   leave_flags(fitting, take_flags(flags, is_refused_by_version_3));
@@ -300,15 +317,15 @@ void fit_flags(Fitting& fitting, Flags flags) {
   fit_entry_points(fitting, flags, own);
 
   const Flags needed = flags_of_recipe(fitting);
-  std::vector<std::string> kept;
+  Flags kept;
   for (const Flag& flag : flags) {
     const auto same = std::ranges::find_if(needed, [&](const Flag& each) { return each.is(flag.name); });
     if (same == needed.end())
-      kept.push_back(flag.text());
+      kept.push_back(flag);
     else if (same->value != flag.value)
       leave_flags(fitting, {flag});
   }
-  fitting.lines.set_first_group({"services", "traefik", "command"}, kept);
+  set_flags(fitting, 0, count_examples(fitting.stack.value(command_path()).items), kept);
 }
 
 }  // namespace

@@ -62,10 +62,10 @@ void complete_routers(Fitting& fitting, const OwnRoutes& routes) {
   const bool was_version_2 = traefik::major_of(traefik::releases_of(fitting.old.service())) == 2;
   for (const auto& [router, keys] : routes.routers) {
     if (router.starts_with("http.") && !keys.contains("service") && routes.http_services.size() < 2)
-      fitting.lines.set(fitting.front_labels(), fmt::format("traefik.{}.service", router),
+      fitting.stack.set(fitting.front_labels(), fmt::format("traefik.{}.service", router),
                         yaml::new_text(routes.http_services.empty() ? "noop@internal" : *routes.http_services.begin()));
     if (was_version_2 && keys.contains("rule") && traefik::needs_syntax_of_version_2(keys.at("rule")))
-      fitting.lines.set(fitting.front_labels(), fmt::format("traefik.{}.ruleSyntax", router), yaml::new_text("v2"));
+      fitting.stack.set(fitting.front_labels(), fmt::format("traefik.{}.ruleSyntax", router), yaml::new_text("v2"));
   }
 }
 
@@ -74,9 +74,9 @@ void move_other_labels(Fitting& fitting) {
     return each.kind == Kind::label && !is_for_traefik(each) && !each.name.starts_with("swarmplan.") &&
            !docker::holds_variable(each.name);
   };
-  const RecipeLines::Path of_containers{"services", "traefik", "labels"};
+  const RecipeStack::Path of_containers{"services", "traefik", "labels"};
   for (const OldSetting& label : fitting.old.take_if(is_other))
-    fitting.lines.set(label.path.front() == "deploy" ? fitting.front_labels() : of_containers, label.name, label.value);
+    fitting.stack.set(label.path.front() == "deploy" ? fitting.front_labels() : of_containers, label.name, label.value);
 }
 
 }  // namespace
@@ -87,7 +87,7 @@ void fit_traefik_labels(Fitting& fitting, const std::vector<Flag>& flags) {
   std::vector<OldSetting> labels = fitting.old.take_if(
       [&](const OldSetting& each) { return is_for_traefik(each) && (of_containers || each.path.front() == "deploy"); });
   const bool routes_on = were_routes_on(labels, flags);
-  const yaml::YamlValue& own = fitting.lines.original_value(fitting.front_labels());
+  const yaml::YamlValue& own = fitting.stack.original_value(fitting.front_labels());
   OwnRoutes routes;
   for (OldSetting& label : labels) {
     const Flag read = with_swarm_provider(as_flag(label));
@@ -98,7 +98,7 @@ void fit_traefik_labels(Fitting& fitting, const std::vector<Flag>& flags) {
       fitting.old.leave(std::move(label));
       continue;
     }
-    fitting.lines.set(fitting.front_labels(), label.name, yaml::new_text(read.value));
+    fitting.stack.set(fitting.front_labels(), label.name, yaml::new_text(read.value));
     routes.add(read);
   }
   complete_routers(fitting, routes);

@@ -8,7 +8,7 @@
 
 namespace planner::recipes {
 
-/// Moves the labels from `fitting.old`, the user's service, to `fitting.lines`, the new stack file. `flags` is the old
+/// Moves the labels from `fitting.old`, the user's service, to `fitting.stack`, the new stack file. `flags` is the old
 /// Traefik's command line, which shows whether the routing labels were in effect. Routing labels that had no effect, or
 /// that conflict with the recipe's own, are not moved.
 void fit_traefik_labels(Fitting& fitting, const std::vector<traefik::Flag>& flags);

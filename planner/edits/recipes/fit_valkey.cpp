@@ -37,11 +37,11 @@ bool replaces_valkey(const Fitting& fitting) {
 }
 
 void switch_to_valkey(Fitting& fitting) {
-  fitting.lines.set({"x-server"}, "image", yaml::new_text(valkey_image(fitting)));
-  fitting.lines.set({"x-server"}, "user", yaml::new_text("valkey"));
-  fitting.lines.replace("redis-server /tmp/", "valkey-server /tmp/");
-  fitting.lines.replace("timeout 2 redis-cli ", "timeout 2 valkey-cli ");
-  fitting.lines.replace("# Redis that survives", "# Valkey that survives");
+  fitting.stack.set({"x-server"}, "image", yaml::new_text(valkey_image(fitting)));
+  fitting.stack.set({"x-server"}, "user", yaml::new_text("valkey"));
+  fitting.stack.replace("redis-server /tmp/", "valkey-server /tmp/");
+  fitting.stack.replace("timeout 2 redis-cli ", "timeout 2 valkey-cli ");
+  fitting.stack.replace("# Redis that survives", "# Valkey that survives");
 }
 
 std::vector<std::string> take_extra_flags(Fitting& fitting, const ServerArguments& arguments) {

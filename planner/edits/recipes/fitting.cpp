@@ -37,8 +37,8 @@ bool can_be_moved(const OldSetting& file, const FilePlaces& places) {
 
 }  // namespace
 
-std::vector<RecipeLines::Path> Fitting::members() const {
-  std::vector<RecipeLines::Path> all;
+std::vector<RecipeStack::Path> Fitting::members() const {
+  std::vector<RecipeStack::Path> all;
   for (const int number : {1, 2, 3}) all.push_back({"services", fmt::format("{}-member{}", prefix, number)});
   return all;
 }
@@ -56,8 +56,8 @@ void take_image_or_warn(Fitting& fitting, std::string_view consequence) {
     fitting.old.take(Kind::key, "image");
 }
 
-void keep_later_release(Fitting& fitting, const RecipeLines::Path& service, const ImageTag& old) {
-  const std::string image = fitting.lines.original_value(service).get("image")->text;
+void keep_later_release(Fitting& fitting, const RecipeStack::Path& service, const ImageTag& old) {
+  const std::string image = fitting.stack.original_value(service).get("image")->text;
   const std::string start = image.substr(0, image.find_first_of("0123456789", image.find(':')));
   const ImageTag own = read_tag(image.substr(start.size()));
   const std::string_view product = fitting.recipe.product;
@@ -65,7 +65,7 @@ void keep_later_release(Fitting& fitting, const RecipeLines::Path& service, cons
     const bool is_same_kind = fitting.image.is_official() && old.variant.starts_with(own.variant) &&
                               read_tag(fitting.image.tag).release == old.release;
     const std::string later = is_same_kind ? fitting.image.written : start + old.release_text() + own.variant;
-    fitting.lines.set(service, "image", yaml::new_text(later));
+    fitting.stack.set(service, "image", yaml::new_text(later));
     fitting.remark(fmt::format("The recipe runs {} {} in place of its own {}, so that it is not a downgrade.", product,
                                old.release_text(), own.release_text()));
     return;
@@ -82,23 +82,23 @@ void keep_later_release(Fitting& fitting, const RecipeLines::Path& service, cons
 void copy_definition(Fitting& fitting, const std::string& section, const std::string& name) {
   const YamlValue* written = fitting.old.definition(section, name);
   if (written == nullptr) return;
-  fitting.lines.set({section}, name, written->is_null() ? yaml::new_mapping() : *written);
+  fitting.stack.set({section}, name, written->is_null() ? yaml::new_mapping() : *written);
 }
 
-void move_keys(Fitting& fitting, const std::vector<std::string>& keys, const RecipeLines::Path& to) {
+void move_keys(Fitting& fitting, const std::vector<std::string>& keys, const RecipeStack::Path& to) {
   for (const std::string& key : keys) {
     const std::optional<OldSetting> setting = fitting.old.take(Kind::key, key);
     if (!setting) continue;
-    RecipeLines::Path mapping = to;
+    RecipeStack::Path mapping = to;
     mapping.insert(mapping.end(), setting->path.begin(), setting->path.end() - 1);
-    fitting.lines.set(mapping, setting->path.back(), setting->value);
+    fitting.stack.set(mapping, setting->path.back(), setting->value);
   }
 }
 
-void pass_on_env_files(Fitting& fitting, const RecipeLines::Path& to) {
+void pass_on_env_files(Fitting& fitting, const RecipeStack::Path& to) {
   const std::vector<std::string>& unread = fitting.old.as_read().unread_files;
   if (unread.empty()) return move_keys(fitting, {"env_file"}, to);
-  fitting.lines.set(to, "env_file", fitting.old.find(Kind::key, "env_file")->value);
+  fitting.stack.set(to, "env_file", fitting.old.find(Kind::key, "env_file")->value);
   fitting.warn(fmt::format("The env file {} cannot be read, so the recipe may not use all its variables.",
                            text::shortened(unread.front())));
 }
@@ -109,10 +109,10 @@ void move_files(Fitting& fitting, const FilePlaces& places, const std::function<
     const std::string& key = file.path.front();
     copy_definition(fitting, key, source_of(file.value));
     if (file.kind != Kind::mount) {
-      fitting.lines.append(places.objects, key, places.other_user ? readable_by_all(file.value) : file.value);
+      fitting.stack.append(places.objects, key, places.other_user ? readable_by_all(file.value) : file.value);
       continue;
     }
-    for (const RecipeLines::Path& service : places.mounts) fitting.lines.append(service, key, file.value);
+    for (const RecipeStack::Path& service : places.mounts) fitting.stack.append(service, key, file.value);
     fitting.moved_mounts.push_back(file);
   }
 }

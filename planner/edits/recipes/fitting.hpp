@@ -4,7 +4,7 @@
 // proxy. A step "takes" each old setting that it handles. To "move" a setting is to take it and write it into the
 // recipe. A setting that no step takes is "left over" and, unless it is known not to matter, is reported to the user.
 // An OldSetting is one such setting, such as a port, a mount or a variable, and OldService tracks those not yet taken.
-// A RecipeLines::Path lists the YAML keys that lead to a value in the recipe.
+// A RecipeStack::Path lists the YAML keys that lead to a value in the recipe.
 #include <optional>
 #include <string>
 #include <string_view>
@@ -12,7 +12,7 @@
 
 #include "planner/edits/recipes/old_image.hpp"
 #include "planner/edits/recipes/old_service.hpp"
-#include "planner/edits/recipes/recipe_lines.hpp"
+#include "planner/edits/recipes/recipe_stack.hpp"
 #include "planner/edits/recipes/write_recipe.hpp"
 #include "planner/input/stackfile/fitting_recipe.hpp"
 
@@ -25,7 +25,7 @@ struct Fitting {
   /// The names of the recipe's other services, networks and volumes begin with this prefix.
   std::string prefix;
   /// The steps edit this text of the recipe's stack file.
-  RecipeLines& lines;
+  RecipeStack& stack;
   OldService& old;
   /// The old service ran this image.
   OldImage image;
@@ -40,11 +40,11 @@ struct Fitting {
   void warn(std::string sentences) { written.warn(std::move(sentences)); }
 
   /// Returns the YAML path of the service that clients connect to.
-  RecipeLines::Path front() const { return {"services", std::string(recipe.service)}; }
+  RecipeStack::Path front() const { return {"services", std::string(recipe.service)}; }
   /// Returns the YAML path of that service's labels.
-  RecipeLines::Path front_labels() const { return {"services", std::string(recipe.service), "deploy", "labels"}; }
+  RecipeStack::Path front_labels() const { return {"services", std::string(recipe.service), "deploy", "labels"}; }
   /// Returns the YAML paths of the three member services.
-  std::vector<RecipeLines::Path> members() const;
+  std::vector<RecipeStack::Path> members() const;
 };
 
 /// Each function runs the steps that are specific to one recipe, and has its own source file.
@@ -91,23 +91,23 @@ void fit_proxy(Fitting& fitting, int default_port, std::optional<OldSetting> por
 void take_image_or_warn(Fitting& fitting, std::string_view consequence);
 
 /// Raises the image tag of the recipe's `service` to the release `old`, if that release is later.
-void keep_later_release(Fitting& fitting, const RecipeLines::Path& service, const ImageTag& old);
+void keep_later_release(Fitting& fitting, const RecipeStack::Path& service, const ImageTag& old);
 
 /// Copies the top-level definition of a network, volume, secret or config, so that the recipe can be deployed alone.
 void copy_definition(Fitting& fitting, const std::string& section, const std::string& name);
 
 /// Moves keys of the old service, such as "logging" or "deploy.resources", to the YAML mapping at `to`.
-void move_keys(Fitting& fitting, const std::vector<std::string>& keys, const RecipeLines::Path& to);
+void move_keys(Fitting& fitting, const std::vector<std::string>& keys, const RecipeStack::Path& to);
 
 /// Copies `env_file` to the YAML mapping at `to`. If one of the files cannot be read, the key is also left over.
-void pass_on_env_files(Fitting& fitting, const RecipeLines::Path& to);
+void pass_on_env_files(Fitting& fitting, const RecipeStack::Path& to);
 
 /// Says where in the recipe's stack file the old mounts, secrets and configs are added.
 struct FilePlaces {
   /// This mapping gets the secrets and configs.
-  RecipeLines::Path objects;
+  RecipeStack::Path objects;
   /// Each of these mappings gets every mount.
-  std::vector<RecipeLines::Path> mounts;
+  std::vector<RecipeStack::Path> mounts;
   /// No moved mount may overlap this data directory of the recipe.
   std::string_view data = {};
   /// If true, the recipe's servers may run as a different user than the old server, so secrets and configs are made

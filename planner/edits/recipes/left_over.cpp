@@ -12,7 +12,7 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/print_yaml.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
-#include "planner/edits/recipes/recipe_lines.hpp"
+#include "planner/edits/recipes/recipe_stack.hpp"
 #include "planner/input/stackfile/left_over_mark.hpp"
 
 namespace planner::recipes {

@@ -5,7 +5,7 @@
 #include "planner/base/docker/short_syntax.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/word_list.hpp"
-#include "planner/edits/recipes/recipe_lines.hpp"
+#include "planner/edits/recipes/recipe_stack.hpp"
 
 namespace planner::recipes {
 namespace {

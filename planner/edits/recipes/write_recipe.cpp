@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <array>
-#include <sstream>
 
 #include "embedded/recipe_files.hpp"
 #include "planner/base/docker/passwords.hpp"
@@ -88,14 +87,12 @@ std::string file_of(const stackfile::TestedRecipe& recipe, std::string_view name
 
 /// The example gives its members their script as a config. Docker would look for that file beside the user's first
 /// stack file, and cannot change a config that exists. So the written stack file has the script in it.
-void put_script_inline(RecipeLines& lines, const std::string& script) {
-  std::string entry =
-      "# Docker reads each \"$$\" of the script as one dollar sign.\nentrypoint:\n  - bash\n  - -c\n  - |\n";
-  std::istringstream escaped(replaced(script, "$", "$$"));
-  for (std::string line; std::getline(escaped, line);) entry += line.empty() ? "\n" : "    " + line + "\n";
-  lines.set_lines({"x-member"}, "entrypoint", fmt::format("{}  - {}", entry, kMemberScript));
-  lines.remove({"x-member"}, "configs");
-  lines.remove({}, "configs");
+void put_script_inline(RecipeStack& stack, const std::string& script) {
+  stack.set_written({"x-member"}, "entrypoint",
+                    "# Docker reads each \"$$\" of the script as one dollar sign.\nentrypoint:\n  - bash\n  - -c");
+  stack.set_items({"x-member", "entrypoint"}, 2, 0, {"|\n" + replaced(script, "$", "$$"), std::string(kMemberScript)});
+  stack.remove({"x-member"}, "configs");
+  stack.remove({}, "configs");
 }
 
 std::vector<std::string> check_query_of(const stackfile::TestedRecipe& recipe) {
@@ -124,7 +121,7 @@ std::vector<OldSetting> fit_and_mark(Fitting fitting) {
   std::vector<OldSetting> left = left_over(fitting.old, fitting.recipe.name);
   if (left.empty()) return left;
   const std::vector<std::string> names = names_of(left);
-  fitting.lines.set(fitting.front_labels(), std::string(stackfile::kLeftOverLabel),
+  fitting.stack.set(fitting.front_labels(), std::string(stackfile::kLeftOverLabel),
                     yaml::new_text(fmt::format("{}", fmt::join(names, ", "))));
   fitting.written.left_over = names;
   fitting.remark(
@@ -163,13 +160,16 @@ WrittenRecipe write_recipe(const stackfile::TestedRecipe& recipe, const std::str
       written.files.emplace_back(file.name, fitted_page(recipe, text, service));
       continue;
     }
-    RecipeLines lines(text);
-    if (const std::string script = file_of(recipe, kMemberScript); !script.empty()) put_script_inline(lines, script);
+    RecipeStack fitted(text);
+    if (const std::string script = file_of(recipe, kMemberScript); !script.empty()) put_script_inline(fitted, script);
     std::vector<OldSetting> left;
     const bool sets_password = old && std::ranges::any_of(old->remaining(), is_written_password);
-    if (old) left = fit_and_mark({recipe, prefix, lines, *old, image_of(*old, recipe), written});
-    lines.rename({"services"}, recipe.service, service);
-    std::string whole = lines.text() + (left.empty() ? "" : "\n" + comments_with(left));
+    if (old) left = fit_and_mark({recipe, prefix, fitted, *old, image_of(*old, recipe), written});
+    fitted.rename({"services"}, recipe.service, service);
+    if (!fitted.is_complete())
+      written.warn(
+          "The new stack file is incomplete, because your settings make it too large to read. Do not deploy it.");
+    std::string whole = fitted.text() + (left.empty() ? "" : "\n" + comments_with(left));
     written.has_password =
         sets_password || !docker::passwords_in_file(whole).empty() || std::ranges::any_of(left, may_have_password);
     written.files.emplace(written.files.begin(), file.name, std::move(whole));

@@ -40,6 +40,24 @@ std::string changed(std::string_view text, const std::vector<KeyChange>& changes
 
 }  // namespace
 
+TEST_CASE("members of a YAML mapping or list change where they are written") {
+  const auto with = [](std::string_view text, const yaml::MemberChange& change) {
+    return yaml::with_members(text, change).value_or("(refused)");
+  };
+  const std::string text = "a: &a\n  k: 1  # one\nb: *a\n";
+  CHECK(with(text, {.path = {"a"}, .key = "k", .written = {"k: |\n  x\n\n  y\n"}}) ==
+        "a: &a\n  k: |\n    x\n\n    y\nb: *a\n");
+  CHECK(with(text, {.path = {"a"}, .key = "k"}) == "a: &a {}\nb: *a\n");
+  CHECK(with(text, {.path = {"c"}, .key = "k"}) == text);
+  CHECK(with(text, {.path = {"c", "l"}, .written = {"x: 1\ny: 2"}}) == text + "\nc:\n  l:\n    - x: 1\n      y: 2\n");
+  CHECK(with("l:\r\n- 0\r\n# one\r\n- 1\r\n- 2\r\n", {.path = {"l"}, .first = 1, .count = 1, .written = {"7", "8"}}) ==
+        "l:\r\n- 0\r\n# one\r\n- 7\r\n- 8\r\n- 2\r\n");
+  CHECK(with("l: [1]\n", {.path = {"l"}, .first = 0, .written = {"a == b"}}) == "l: [a == b, 1]\n");
+  CHECK(with(text, {.path = {"b"}, .key = "k"}) == "(refused)");
+  CHECK(with(text, {.path = {"a"}, .written = {"1"}}) == "(refused)");
+  CHECK(with("a: [", {.path = {}, .key = "a"}) == "(refused)");
+}
+
 TEST_CASE("a changed YAML scalar keeps its quotes, its place and its comment") {
   CHECK(changed("a:   1  # one\nb: 2\n", {set("a", "3")}) == "a:   3  # one\nb: 2\n");
   CHECK(changed("v: '3.3'\n", {set("v", "'3.8'")}) == "v: '3.8'\n");

@@ -6,7 +6,7 @@
 #include <tuple>
 #include <vector>
 
-#include "planner/edits/recipes/recipe_lines.hpp"
+#include "planner/edits/recipes/recipe_stack.hpp"
 #include "tests/support/outcome.hpp"
 #include "tests/unit/edits/recipes/written_recipe.hpp"
 
