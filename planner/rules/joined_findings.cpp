@@ -124,6 +124,15 @@ std::string message_of_part(const JoinedFinding& joined) {
 /// A head such as "services.web.ports" only says where the mistake is.
 bool states_fact(std::string_view head) { return head.find(' ') != std::string_view::npos; }
 
+/// A short head, such as "services.db mounts ./data", may not say what is wrong. The summary of the rule always does.
+std::string with_summary(std::string_view head, const text::Finding& finding, int columns) {
+  constexpr int kShortHead = 72;
+  const Rule* rule = find_rule(finding.rule);
+  if (rule == nullptr || text::width_of(head) > kShortHead) return std::string(head);
+  std::string both = std::string(head) + ": " + std::string(rule->page.summary);
+  return text::width_of(both) <= columns ? both : std::string(head);
+}
+
 std::string fix_of_part(const JoinedFinding& joined) {
   const std::string& first = joined.first().help;
   std::vector<std::string> others;
@@ -183,7 +192,7 @@ DividedMessage divided_message(const JoinedFinding& joined, int columns) {
   const text::Statement& message = joined.first().message;
   DividedMessage divided{message, {}};
   if (text::width_of(message) > columns && !message.tail().empty() && states_fact(message.head()))
-    divided = {std::string(message.head()), {std::string(message.tail())}};
+    divided = {with_summary(message.head(), joined.first(), columns), {std::string(message.tail())}};
   if (std::string others = others_in(parts.front()); !others.empty()) divided.rest.push_back(std::move(others));
   for (const JoinedFinding& part : std::span(parts).subspan(1))
     divided.rest.push_back("also, " + message_of_part(part));

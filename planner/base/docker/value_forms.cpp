@@ -131,10 +131,10 @@ constexpr std::string_view kASize = "a size such as 512M";
 constexpr std::string_view kMemoryWords = "0, or 4M and more";
 constexpr std::string_view kProcessorWords = "a number such as 0.5, 0 or from 0.001";
 
-constexpr FormCheck kCheckTime[] = {{duration, kADuration, Refuser::client},
+constexpr FormCheck kCheckTime[] = {{duration, kADuration, Refuser::client, Form::duration},
                                     {check_interval, kFrom1ms, Refuser::engine}};
-constexpr FormCheck kDuration[] = {{duration, kADuration, Refuser::client}};
-constexpr FormCheck kDurationFromZero[] = {{duration, kADuration, Refuser::client},
+constexpr FormCheck kDuration[] = {{duration, kADuration, Refuser::client, Form::duration}};
+constexpr FormCheck kDurationFromZero[] = {{duration, kADuration, Refuser::client, Form::duration},
                                            {forward, kNoLess, Refuser::engine}};
 constexpr FormCheck kEndpointMode[] = {{endpoint_mode, "vip or dnsrr", Refuser::engine}};
 constexpr FormCheck kFailureAction[] = {{update_failure, "one of pause, continue, rollback", Refuser::engine}};
@@ -157,9 +157,9 @@ constexpr FormCheck kRestart[] = {
     {restart, "one of no, always, unless-stopped, on-failure, on-failure:N", Refuser::engine}};
 constexpr FormCheck kRestartCondition[] = {{restart_condition, "one of none, on-failure, any", Refuser::engine}};
 constexpr FormCheck kServiceMode[] = {{mode, "one of replicated, global, replicated-job, global-job", Refuser::engine}};
-constexpr FormCheck kTaskTemplate[] = {{task_template, kATemplate, Refuser::engine}};
+constexpr FormCheck kTaskTemplate[] = {{task_template, kATemplate, Refuser::engine, Form::task_template}};
 constexpr FormCheck kVolume[] = {{volume, "SOURCE:TARGET or TARGET, none of them empty", Refuser::client},
-                                 {task_template, kATemplate, Refuser::engine}};
+                                 {task_template, kATemplate, Refuser::engine, Form::task_template}};
 constexpr FormCheck kWords[] = {{words, kQuotesClose, Refuser::client}};
 
 }  // namespace

@@ -39,6 +39,7 @@ struct FormCheck {
   bool (*fits)(const yaml::YamlValue& scalar);
   std::string_view expected;  // "a duration such as 1m30s"
   Refuser by = Refuser::client;
+  Form syntax = Form::any;  // It is set for durations and templates, whose errors have fixes of their own.
 };
 
 /// Returns the checks for a scalar without variables, in Docker's order.

@@ -95,6 +95,14 @@ bool is_in_value_of_one_line(TokenScan scan) {
          (scan.last == Token::value || scan.last == Token::closing);
 }
 
+/// Returns true for a line such as `workers: 3`, which is YAML.
+bool is_pair_with_colon(const TokenScan& scan) {
+  const std::string_view rest = scan.text.substr(scan.at, scan.text.find('\n', scan.at) - scan.at);
+  return scan.open.empty() && scan.header_end.empty() && scan.last == Token::name && rest.starts_with(':') &&
+         rest.find_first_of("[{\"'") == std::string_view::npos &&
+         rest.find_first_not_of(": \t\r") != std::string_view::npos;
+}
+
 struct Parsed {
   toml::table table;
   std::vector<text::Finding> findings;
@@ -117,10 +125,13 @@ std::optional<std::size_t> first_new_escape(std::string_view toml, ByteRange str
 }
 
 /// The switch of toml++ for TOML 1.1 allows more than we want: + and letters beyond ASCII in a name without quotes,
-/// which that standard does not, and the escapes \e and \x, which would silently change a path such as "C:\etc".
+/// and hexadecimal fractions, which that standard does not, and the escapes \e and \x, which would silently change a
+/// path such as "C:\etc".
 std::optional<ParseError> first_unwanted_form(std::string_view toml) {
   const auto may_be_one = [](char c) { return c == '+' || c == '\\' || static_cast<unsigned char>(c) > 0x7F; };
-  if (std::ranges::none_of(toml, may_be_one)) return std::nullopt;
+  if (std::ranges::none_of(toml, may_be_one) && toml.find("0x") == std::string_view::npos &&
+      toml.find("0X") == std::string_view::npos)
+    return std::nullopt;
   for (TokenScan scan = scan_before(toml, 0); scan.at < toml.size();) {
     const std::size_t begin = scan.at;
     scan_next(scan);
@@ -128,6 +139,10 @@ std::optional<ParseError> first_unwanted_form(std::string_view toml) {
     const char first = toml[begin];
     if (const auto at = first == '"' ? first_new_escape(toml, scan.token) : std::nullopt)
       return ParseError{*at, "unknown escape sequence"};
+    const std::string_view token = text_in(scan, scan.token);
+    if (scan.last == Token::value && first != '"' && first != '\'' &&
+        token.find_first_of("xX") != std::string_view::npos && token.find_first_of("pP") != std::string_view::npos)
+      return ParseError{begin, ""};
     if (scan.last == Token::name && !is_bare_key(first) && first != '"' && first != '\'') return ParseError{begin, ""};
   }
   return std::nullopt;
@@ -158,7 +173,7 @@ Parsed parse_around_mistakes(Notation& notation, std::string_view file, std::str
     parsed.findings.back().names_cause = true;
     const bool zone = std::ranges::binary_search(notation.zone_lines, parsed.findings.back().where.line);
     const TokenScan scan = scan_before(toml, mistake.at);
-    const bool has_clear_end = duplicate || zone || is_in_value_of_one_line(scan);
+    const bool has_clear_end = duplicate || zone || is_in_value_of_one_line(scan) || is_pair_with_colon(scan);
     bytes_again += error->at;
     parsed.stopped = !has_clear_end || parsed.findings.size() == kMostMistakes || bytes_again > kMostBytesAgain;
     if (parsed.stopped)

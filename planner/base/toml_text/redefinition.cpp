@@ -122,7 +122,11 @@ text::Mistake header_mistake(const Notation& notation, const TokenScan& scan, co
     return mistake_at(
         scan.key, fmt::format("{} is a table since line {}, not a list", it.path, line),
         fmt::format("write [[{0}]] in both places for a list, or give its keys once under [{0}]", it.path));
-  return header_twice(scan.key, it.path, line, it.key->source().begin == it.node->source().begin);
+  text::Mistake twice = header_twice(scan.key, it.path, line, it.key->source().begin == it.node->source().begin);
+  // Zones of different regions often have the same name, and moving the keys would lose one of them.
+  if (it.path.find('.') == std::string::npos)
+    twice.help += fmt::format(". If they are two locations, write the whole name of each, as in [eu.west.{}]", it.path);
+  return twice;
 }
 
 text::Mistake key_mistake(const Notation& notation, const TokenScan& scan, const Earlier& it) {

@@ -1,5 +1,5 @@
 // Changes of keys are made in the tree, and yaml_rewrite brings the text in line with it. Changes in place need no
-// tree. Either result is read again. A change of members has no intended tree, because its caller supplies the text.
+// tree. Both results are read again. That of a change of members is not, because its caller supplies the text.
 #include "planner/base/yaml/change_yaml.hpp"
 
 #include <algorithm>

@@ -157,6 +157,12 @@ PreparedRecipe prepare_recipe_from_files(const RecipeRequest& request, const Use
   const bool is_store = recipe.name != "traefik";
   const std::string on_ports = old && is_store ? recipes::settle_private_ports(*old, request.source) : "";
   prepared.written = recipes::write_recipe(recipe, prepared.service, stack.root, std::move(old));
+  if (!prepared.written.is_complete) {
+    prepared.refusal = fmt::format(
+        "the settings of {} do not fit into the recipe; write the recipe without --in, and copy them yourself",
+        text::shortened(prepared.service));
+    return prepared;
+  }
   if (!on_ports.empty()) prepared.written.warn(on_ports);
   const auto& [stack_name, stack_text] = prepared.written.files.front();
   prepared.needs_labels = std::ranges::any_of(services_in(stack_name, stack_text), rules::is_pinned);

@@ -2,6 +2,7 @@
 
 #include <array>
 #include <cassert>
+#include <set>
 #include <sstream>
 #include <utility>
 
@@ -42,7 +43,15 @@ std::string replaced(std::string text, std::string_view old, std::string_view fr
 
 RecipeStack::RecipeStack(std::string text) : text_(std::move(text)), original_(root_of(text_)) {}
 
-std::string RecipeStack::text() const { return text_.substr(0, text_.find_last_not_of('\n') + 1) + '\n'; }
+std::string RecipeStack::text() {
+  write_collected();
+  return text_.substr(0, text_.find_last_not_of('\n') + 1) + '\n';
+}
+
+bool RecipeStack::is_complete() {
+  write_collected();
+  return is_complete_;
+}
 
 const yaml::YamlValue& RecipeStack::original_value(const Path& path) const {
   const yaml::YamlValue* found = value_at(original_, path);
@@ -50,7 +59,8 @@ const yaml::YamlValue& RecipeStack::original_value(const Path& path) const {
   return *found;
 }
 
-yaml::YamlValue RecipeStack::value(const Path& path) const {
+yaml::YamlValue RecipeStack::value(const Path& path) {
+  write_collected();
   const yaml::YamlValue root = root_of(text_);
   const yaml::YamlValue* found = value_at(root, path);
   return found == nullptr ? yaml::YamlValue() : *found;
@@ -63,17 +73,38 @@ void RecipeStack::take(std::optional<std::string> edited) {
     is_complete_ = false;
 }
 
+void RecipeStack::change(yaml::MemberChange change) {
+  write_collected();
+  take(yaml::with_members(text_, std::move(change)));
+}
+
+void RecipeStack::write_collected() {
+  auto entries = std::exchange(collected_, {});
+  const yaml::YamlValue present = entries.size() > 1 ? value(collected_for_) : yaml::YamlValue();
+  std::set<std::string> keys;
+  for (const yaml::YamlField& entry : present.entries) keys.insert(entry.key);
+  std::vector<yaml::MemberChange> changes;
+  bool is_adding = false;
+  for (auto& [key, entry] : entries) {
+    const bool is_new = keys.insert(key).second;
+    if (!is_new || !is_adding) changes.push_back({.path = collected_for_, .key = key});
+    changes.back().written.push_back(std::move(entry));
+    is_adding = is_new;
+  }
+  for (yaml::MemberChange& each : changes) take(yaml::with_members(text_, std::move(each)));
+}
+
 void RecipeStack::set(const Path& mapping, const std::string& key, const yaml::YamlValue& value) {
   set_written(mapping, key, printed_entry(key, value));
 }
 
 void RecipeStack::set_written(const Path& mapping, const std::string& key, std::string entry) {
-  take(yaml::with_members(text_, {.path = mapping, .key = key, .written = {std::move(entry)}}));
+  if (mapping != collected_for_) write_collected();
+  collected_for_ = mapping;
+  collected_.emplace_back(key, std::move(entry));
 }
 
-void RecipeStack::remove(const Path& mapping, const std::string& key) {
-  take(yaml::with_members(text_, {.path = mapping, .key = key}));
-}
+void RecipeStack::remove(const Path& mapping, const std::string& key) { change({.path = mapping, .key = key}); }
 
 void RecipeStack::rename(const Path& mapping, std::string_view key, const std::string& to) {
   if (key == to) return;
@@ -85,11 +116,11 @@ void RecipeStack::rename(const Path& mapping, std::string_view key, const std::s
 
 void RecipeStack::append(Path mapping, const std::string& key, const yaml::YamlValue& item) {
   mapping.push_back(key);
-  take(yaml::with_members(text_, {.path = std::move(mapping), .written = {yaml::print_yaml(item)}}));
+  change({.path = std::move(mapping), .written = {yaml::print_yaml(item)}});
 }
 
 void RecipeStack::set_items(const Path& list, std::size_t first, std::size_t count, std::vector<std::string> items) {
-  take(yaml::with_members(text_, {.path = list, .first = first, .count = count, .written = std::move(items)}));
+  change({.path = list, .first = first, .count = count, .written = std::move(items)});
 }
 
 void RecipeStack::edit_nested(const Path& mapping, const std::string& key,
@@ -106,10 +137,12 @@ void RecipeStack::edit_nested(const Path& mapping, const std::string& key,
 }
 
 void RecipeStack::replace(std::string_view old, std::string_view fresh) {
+  write_collected();
   text_ = replaced(std::move(text_), old, fresh);
 }
 
 void RecipeStack::leave_out(const std::function<bool(std::string_view line)>& is_unwanted) {
+  write_collected();
   std::istringstream lines(std::exchange(text_, ""));
   for (std::string line; std::getline(lines, line);)
     if (!is_unwanted(line)) text_ += line + '\n';

@@ -6,8 +6,10 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
+#include "planner/base/yaml/change_yaml.hpp"
 #include "planner/base/yaml/yaml_value.hpp"
 
 namespace planner::recipes {
@@ -19,14 +21,14 @@ class RecipeStack {
 
   explicit RecipeStack(std::string text);
 
-  std::string text() const;
-  /// Returns false if a change was not made, because the user's settings took the file beyond the reader's limits.
-  bool is_complete() const { return is_complete_; }
+  std::string text();
+  /// Returns false if a change was not made, as when the user's settings take the file beyond the reader's limits.
+  bool is_complete();
 
   /// Returns the value that the file had at `path` before any edit. The recipe must have it.
   const yaml::YamlValue& original_value(const Path& path) const;
   /// Returns the value that the file has at `path` now, or null.
-  yaml::YamlValue value(const Path& path) const;
+  yaml::YamlValue value(const Path& path);
 
   /// Replaces the entry with this key, or adds it to the end of the mapping. The mapping is added if it is missing.
   void set(const Path& mapping, const std::string& key, const yaml::YamlValue& value);
@@ -52,8 +54,13 @@ class RecipeStack {
 
  private:
   void take(std::optional<std::string> edited);
+  void change(yaml::MemberChange change);
+  /// Each edit reads the whole file, so consecutive entries of one mapping are collected, and written in one edit.
+  void write_collected();
 
   std::string text_;
+  Path collected_for_;
+  std::vector<std::pair<std::string, std::string>> collected_;  // Each pair has a key, and the entry with that key.
   yaml::YamlValue original_;
   bool is_complete_ = true;
 };

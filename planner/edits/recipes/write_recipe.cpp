@@ -90,7 +90,8 @@ std::string file_of(const stackfile::TestedRecipe& recipe, std::string_view name
 void put_script_inline(RecipeStack& stack, const std::string& script) {
   stack.set_written({"x-member"}, "entrypoint",
                     "# Docker reads each \"$$\" of the script as one dollar sign.\nentrypoint:\n  - bash\n  - -c");
-  stack.set_items({"x-member", "entrypoint"}, 2, 0, {"|\n" + replaced(script, "$", "$$"), std::string(kMemberScript)});
+  stack.set_items({"x-member", "entrypoint"}, /*first=*/2, /*count=*/0,
+                  {"|\n" + replaced(script, "$", "$$"), std::string(kMemberScript)});
   stack.remove({"x-member"}, "configs");
   stack.remove({}, "configs");
 }
@@ -166,9 +167,7 @@ WrittenRecipe write_recipe(const stackfile::TestedRecipe& recipe, const std::str
     const bool sets_password = old && std::ranges::any_of(old->remaining(), is_written_password);
     if (old) left = fit_and_mark({recipe, prefix, fitted, *old, image_of(*old, recipe), written});
     fitted.rename({"services"}, recipe.service, service);
-    if (!fitted.is_complete())
-      written.warn(
-          "The new stack file is incomplete, because your settings make it too large to read. Do not deploy it.");
+    written.is_complete = fitted.is_complete();
     std::string whole = fitted.text() + (left.empty() ? "" : "\n" + comments_with(left));
     written.has_password =
         sets_password || !docker::passwords_in_file(whole).empty() || std::ranges::any_of(left, may_have_password);

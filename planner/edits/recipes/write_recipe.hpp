@@ -37,6 +37,8 @@ struct WrittenRecipe {
   /// This clause says why the recipe may run a lower release than the old service, or another major version of
   /// PostgreSQL. It is empty if that is ruled out.
   std::string other_release;
+  /// If it is false, the stack file lacks a setting, and must not be written.
+  bool is_complete = true;
   /// The stack file may contain a password, so only its owner should be able to read it.
   bool has_password = false;
   /// The stack file contains a value that was copied from an env file. Any such value may be a secret.

@@ -240,8 +240,11 @@ void report_unknown_key(Decoder& decoder, const Item& item, const std::string& t
 }
 
 const Field* misspelt_field(const Record& record, const toml::table& table, std::string_view key) {
-  const std::string_view near = text::nearest(key, names_of(record));
-  return near.empty() || table.contains(near) ? nullptr : find_field(record, near);
+  std::vector<std::string_view> names = names_of(record);
+  const std::string_view near = text::nearest(key, names);
+  std::erase(names, near);
+  return near.empty() || table.contains(near) || !text::nearest(key, names).empty() ? nullptr
+                                                                                    : find_field(record, near);
 }
 
 void report_unquoted(Decoder& decoder, const Item& item, const Path& path) {

@@ -3,6 +3,7 @@
 // large ends the reading.
 #include <toml++/toml.h>
 
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -40,6 +41,7 @@ struct Decoder {
   std::vector<text::Finding> findings;
   bool complete = true;                 // false: the text was truncated, so do not report missing keys
   std::set<text::SourceRange> damaged;  // tables with a rejected value: do not report missing keys there
+  std::map<text::SourceRange, std::string> empty_places{};     // They are probably the regions of the zones below them.
   std::size_t records = 0, copied_bytes = 0, error_bytes = 0;  // so far
 
   void error(std::string_view rule, text::SourceRange where, text::Statement message, std::string help = {});
@@ -84,8 +86,8 @@ void report_unknown_key(Decoder& decoder, const Item& item, const std::string& t
 /// The same for the second half of an id with a dot and without quotes.
 void report_unquoted(Decoder& decoder, const Item& item, const Path& path);
 
-/// Returns the field that an unknown key probably means, unless the table has that one too. Its value is then checked
-/// as that field's, so that its errors do not wait for the next run.
+/// Returns the field that an unknown key probably means, unless the table has that one too or another is close. Its
+/// value is then checked as that field's, so that its errors do not wait for the next run.
 const Field* misspelt_field(const Record& record, const toml::table& table, std::string_view key);
 
 }  // namespace planner::layout

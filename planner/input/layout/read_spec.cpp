@@ -21,6 +21,29 @@
 namespace planner::layout {
 namespace {
 
+/// Adds the paths of the empty tables at the ends of `item`. Returns false if it has any other value.
+bool find_empty_tables(const Item& item, const std::string& path, std::map<text::SourceRange, std::string>& found) {
+  const toml::table* table = item.value->as_table();
+  if (table == nullptr) return false;
+  if (table->empty()) found.emplace(item.where, path);
+  return std::ranges::all_of(items_of(*table), [&](const Item& inner) {
+    return find_empty_tables(inner, fmt::format("{}.{}", path, inner.key), found);
+  });
+}
+
+/// In [us.west] and then [az-1], the second header does not continue the first.
+bool report_empty_places(Decoder& decoder, const Item& item) {
+  std::map<text::SourceRange, std::string> empty;
+  if (!find_empty_tables(item, std::string(item.key), empty)) return false;
+  for (const auto& [where, path] : empty)
+    decoder.error("invalid-place", where, fmt::format("{} is neither a section nor a location with nodes", path),
+                  fmt::format("give it nodes, such as workers = 3. If the headers below it are its zones, remove it, "
+                              "and write their whole names, as in [{}.a]",
+                              path));
+  decoder.empty_places.merge(empty);
+  return true;
+}
+
 /// Decodes a top-level key that is not a section. Returns false if it has reported the key as unknown.
 bool decode_top(Decoder& decoder, const Item& item, Spec& spec) {
   const Path path{nullptr, item.key};
@@ -30,13 +53,16 @@ bool decode_top(Decoder& decoder, const Item& item, Spec& spec) {
     return false;
   }
   const toml::table& table = *item.value->as_table();
-  if (yields_role(table) || (!decoder.complete && yields_attribute(table))) {
+  const std::string_view near = text::nearest(item.key, sections);
+  if (yields_role(table) || (!decoder.complete && near.empty() && yields_attribute(table))) {
     spec.places.push_back(decode_place(decoder, item, path));
     return true;
   }
-  if (report_misspelt_role(decoder, item, path)) return true;
-  if (!decoder.complete) return true;  // the nodes may be after the syntax error
-  const std::string_view near = text::nearest(item.key, sections);
+  if (near.empty()) {
+    if (report_misspelt_role(decoder, item, path)) return true;
+    if (!decoder.complete) return true;  // the nodes may be after the syntax error
+    if (report_empty_places(decoder, item)) return true;
+  }
   decoder.error(near.empty() ? "invalid-place" : "unknown-key", item.where,
                 near.empty()
                     ? text::Statement(fmt::format("{} is neither a section nor a location with nodes", item.key))
@@ -121,8 +147,13 @@ void check_sizes(Decoder& decoder, const toml::table& spec) {
 /// The keys of Compose are taken out of services and stacks before these are decoded, which a misspelt name prevents.
 const Field* misspelt_section(const toml::table& spec, const Item& item) {
   const Field* field = misspelt_field(kSpecRecord, spec, item.key);
-  const bool is_section = item.value->is_table() || item.value->is_array_of_tables();
-  return field != nullptr && is_section && !text::is_listed(field->name, " services stack stacks ") ? field : nullptr;
+  if (field == nullptr || text::is_listed(field->name, " services stack stacks ")) return nullptr;
+  const toml::table* table = item.value->as_table();
+  if (table == nullptr) return item.value->is_array_of_tables() ? field : nullptr;
+  if (field->shape != Shape::record) return field;
+  // Without any key of the section, it may also be a location whose nodes are missing.
+  const auto is_there = [&](const Field& key) { return table->contains(key.name); };
+  return std::ranges::any_of(field->extra.record->fields, is_there) ? field : nullptr;
 }
 
 void decode_spec(Decoder& decoder, const toml::table& table, Spec& spec) {

@@ -155,7 +155,7 @@ void report_zone_without_region(Resolver& resolver, const PlaceSpec& spec, const
 }  // namespace
 
 void resolve_places(Resolver& resolver) {
-  RegionsByLine regions;
+  RegionsByLine regions = resolver.decoder.empty_places;
   add_regions(resolver.spec.places, "", regions);
   for (const PlaceSpec& spec : resolver.spec.places) {
     const std::optional<model::Level> level = level_of(resolver, spec, spec.name);

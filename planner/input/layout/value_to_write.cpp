@@ -5,6 +5,7 @@
 
 #include <cmath>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "planner/base/docker/docker_values.hpp"
@@ -32,6 +33,7 @@ std::string one_of_each(const toml::array& names) {
   std::vector<std::string> pairs;
   for (const toml::node& name : names)
     pairs.push_back(toml_text::toml_key(name.value_or(std::string())).text() + " = 1");
+  if (std::set(pairs.begin(), pairs.end()).size() < pairs.size()) return "";  // A name may be repeated to count it.
   return fmt::format("{{ {} }}", fmt::join(pairs, ", "));
 }
 
@@ -40,16 +42,17 @@ std::string one_of_each(const toml::array& names) {
 std::string value_to_write(const Field& field, const toml::node& written) {
   if (const toml::array* list = written.as_array())
     return field.shape == Shape::integer_map && field.extra.shorthand_text ? one_of_each(*list) : "";
-  if (!written.is_string()) return "";
   const std::string typed = written.value_or(std::string());
+  if (typed.empty()) return "";
   switch (field.shape) {
     case Shape::integer:
     case Shape::number:
     case Shape::number_or_numbers: return number_without_quotes(field, typed);
-    // A text with a comma or a space may be meant as several items.
+    // A text with a comma or a space may be meant as several items, and `between` needs several.
     case Shape::texts:
-      return typed.find_first_of(", ") == std::string::npos ? fmt::format("[{}]", toml_text::TomlLanguage::quote(typed))
-                                                            : "";
+      return typed.find_first_of(", ") == std::string::npos && field.name != "between"
+                 ? fmt::format("[{}]", toml_text::TomlLanguage::quote(typed))
+                 : "";
     // Kubernetes writes Gi for GiB.
     case Shape::size:
       return typed.ends_with('i') && parse_spec_size(typed + "B") ? toml_text::TomlLanguage::quote(typed + "B") : "";

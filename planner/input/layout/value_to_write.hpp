@@ -1,10 +1,8 @@
 #pragma once
 // Finds the form that a key takes for a value that says the same in another form. It never guesses a meaning.
-#include <toml++/toml.h>
-
 #include <string>
 
-#include "planner/input/layout/field.hpp"
+#include "planner/input/layout/decode.hpp"
 
 namespace planner::layout {
 

@@ -161,9 +161,12 @@ void Walk::scalar(const yaml::YamlValue& value, const Place& place, const docker
     add_trouble(Kind::two_readings, place, value.where, text::shortened(value.text));
   if (key.value.form != docker::Form::task_template && docker::holds_variable(value.text)) return;
   for (const docker::FormCheck& check : docker::checks_of(key.value.form))
-    if (!check.fits(value))
-      return add_trouble(check.by == docker::Refuser::client ? Kind::misshapen : Kind::ill_formed, place, value.where,
-                         fmt::format("{}, not \"{}\"", check.expected, text::shortened(value.text)));
+    if (!check.fits(value)) {
+      add_trouble(check.by == docker::Refuser::client ? Kind::misshapen : Kind::ill_formed, place, value.where,
+                  fmt::format("{}, not \"{}\"", check.expected, text::shortened(value.text)));
+      if (troubles_.back().where == value.where) troubles_.back().syntax = check.syntax;
+      return;
+    }
 }
 
 void Walk::list(const yaml::YamlValue& list, const Place& place, const docker::KeyBranch& branch) {

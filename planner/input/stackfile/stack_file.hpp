@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "planner/base/docker/value_forms.hpp"
 #include "planner/base/model/cluster.hpp"
 #include "planner/base/text/finding.hpp"
 #include "planner/base/yaml/yaml_value.hpp"
@@ -76,6 +77,7 @@ struct StackTrouble {
   int since = 0;                // too_new: the version of the format, 3.N
   text::Statement detail{};     // the expected value, or the cure of an unknown key
   bool may_be_default = false;  // rejected: daemon.json of the nodes can give what is missing
+  docker::Form syntax = docker::Form::any;  // as in the docker::FormCheck that has failed
 };
 
 struct StackFile {

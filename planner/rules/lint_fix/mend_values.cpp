@@ -27,7 +27,7 @@ bool is_number(std::string_view text) { return !text.empty() && std::ranges::all
 
 bool is_duration(const stackfile::StackTrouble& trouble) {
   const docker::ComposeKey* key = docker::find_compose_key(trouble.pattern);
-  if (key == nullptr) return trouble.detail.starts_with("a duration");
+  if (key == nullptr) return trouble.syntax == docker::Form::duration;
   constexpr std::array<docker::Form, 3> forms{docker::Form::check_time, docker::Form::duration,
                                               docker::Form::duration_from_zero};
   return std::ranges::find(forms, key->value.form) != forms.end();

@@ -136,7 +136,7 @@ text::Finding word(const stackfile::StackFile& stack, const stackfile::StackTrou
   text::Finding finding{
       .message = {fmt::format("{} has to be {}", trouble.path, trouble.detail),
                   "docker stack deploy refuses the service, after it has created the networks, secrets and configs"},
-      .help = trouble.detail != docker::checks_of(docker::Form::task_template).front().expected
+      .help = trouble.syntax != docker::Form::task_template
                   ? "correct the value; docker stack config does not find this mistake"
                   : R"(correct the name; for braces that the program is to get, write {{"{{"}})"};
   const auto service = std::ranges::find(stack.services, trouble.service, &model::Service::name);

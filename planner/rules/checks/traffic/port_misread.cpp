@@ -74,9 +74,9 @@ std::optional<text::Finding> bound_port(const std::string& service, const yaml::
       text && !docker::has_bare_ipv6(*text) ? docker::parse_port(*text) : std::nullopt;  // deploy refuses a bare one
   if (!read || docker::is_every_address(read->address)) return std::nullopt;
   text::Finding finding =
-      opened_port({fmt::format("services.{}: the port {} is meant for the address {}", text::shortened(service),
-                               name_of_port(port), read->address),
-                   "docker stack deploy ignores it, and every node answers on all its addresses"},
+      opened_port({fmt::format("services.{}: the port {} is meant for the address {}, which Swarm ignores",
+                               text::shortened(service), name_of_port(port), read->address),
+                   "every node answers on all its addresses"},
                   "\"0.0.0.0:" + without_address(*text) + "\"", {"", service, std::to_string(read->target.first)});
   finding.where = port.where;
   return finding;

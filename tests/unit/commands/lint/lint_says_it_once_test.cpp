@@ -38,6 +38,13 @@ TEST_CASE("services with one mistake get one finding, which names them and their
   CHECK(count_of(GivenStack::words({"lint", "stack.yml", "--format", "github"}), "::warning") == 4);
 }
 
+TEST_CASE("the first line of a long message says what is wrong") {
+  const GivenStack given("  app: {image: x, volumes: ['./data-of-app:/d']}\n");
+  CHECK(has(linted(),
+            "services.app mounts ./data-of-app: a mounted path of the node, for a service that may run on several "
+            "nodes [path-on-each-node]"));
+}
+
 TEST_CASE("a joined finding says what differs at each position, and hints come last") {
   const GivenStack given(
       "  one: {image: x, depends_on: [two]}\n  two: {image: x, volumes: ['data2:/d']}\n"

@@ -46,8 +46,35 @@ TEST_CASE("a value in another form gets the form that its key takes, with the sa
   CHECK(fix_for(kZone + "[goals]\nsurvive = ['zone', 'node']\n") == "write { zone = 1, node = 1 }");
   CHECK(fix_for(kZone + "memory = '64Gi'\n") == "write \"64GiB\"");
   // These have no value with the same meaning.
+  CHECK(!fix_for(kZone + "[goals]\nsurvive = ['zone', 'zone']\n").starts_with("write"));
+  CHECK(!fix_for(link + "to = ''\n").starts_with("write"));
   CHECK(!fix_for(kZone + "[dns]\nzone = 'shop.example'\nttl = '1500ms'\n").starts_with("write"));
   CHECK(!fix_for(link + "to = 'eu.west.b, eu.west.a'\n").starts_with("write"));
+}
+
+TEST_CASE("one run reports each mistake once, and no fix loses a zone or renames a service") {
+  const auto told = [](const std::string& spec) {
+    std::string all;
+    for (const text::Finding& each : guesses::read_spec_with_advice(spec, "cluster.toml").findings)
+      all += std::to_string(each.where.line) + " " + each.message + " | " + each.help.substr(0, each.help.find('\n')) +
+             "\n";
+    return all;
+  };
+  const auto has = [&](const std::string& spec, const char* words) {
+    return told(spec).find(words) != std::string::npos;
+  };
+  const std::string west = "[us.west]\n[az-1]\nmanagers = 1\n";
+  CHECK(has(west, "write [us.west.az-1]"));
+  CHECK(has(west + "[us.east]\n[az-1]\nmanagers = 1\n", "If they are two locations"));
+  CHECK(has(kZone + "[service.worker]\nimage = 'x'\n", "did you mean services?"));
+  CHECK(has(kZone + "workers = x\n[goal]\navailability = '99.9%'\n", "write 99.9"));
+  CHECK(std::ranges::count(told("[eu.a]\nmanagers: 1\nworkers: 2\n"), '\n') == 2);
+  // The guesses mtu and dns may be wrong, so the values are not checked as theirs.
+  CHECK(std::ranges::count(
+            told(kZone + "[eu.west.b]\nworkers = 1\n[[links]]\nbetween = ['eu.west.a', 'eu.west.b']\nmtt = '1h'\n"),
+            '\n') == 1);
+  CHECK(std::ranges::count(told(kZone + "[dn]\nlocation = 'x'\n"), '\n') == 1);
+  CHECK(!told(kZone + "cpus = 0x1p2\n").empty());
 }
 
 TEST_CASE("the fix for a service that needs a GPU reserves it") {
