@@ -31,6 +31,7 @@ nav:
   - Tasks:
       - Overview: README.md
       - Install: docs/install.md
+      - Upgrade swarmplan: docs/upgrading.md
       - Quick start: docs/quick-start.md
       - Move from one Compose host: docs/from-compose.md
       - Describe your cluster: docs/cluster.md
@@ -39,7 +40,6 @@ nav:
       - Deploy: docs/deploying.md
       - Back up and restore data: docs/data.md
       - Change the cluster: docs/changes.md
-      - Add a region: docs/add-region.md
       - Recover from an outage: docs/outage.md
   - Advanced:
       - Replicated databases:
@@ -76,7 +76,6 @@ nav:
       - Deploy reference: docs/scripts.md
       - The plan folder: docs/plan.md
       - Lint: docs/lint.md
-      - Files: docs/files.md
       - Data quorums: docs/data-quorums.md
       - Products: docs/products.md
       - Engine releases: docs/engines.md

@@ -18,7 +18,7 @@ SWARMPLAN = pathlib.Path(sys.argv[1]).resolve()
 PAGES = sys.argv[2:] or [
     "../README.md", "quick-start.md", "cluster.md", "services.md", "ci.md", "deploying.md", "changes.md", "outage.md",
     "recipes.md", "stacks.md", "running-swarm.md", "machines.md", "network.md", "dns.md", "rehearsal.md", "report.md",
-    "model.md", "lint.md", "data-quorums.md", "from-compose.md", "add-region.md", "without-swarm.md"]
+    "model.md", "lint.md", "data-quorums.md", "from-compose.md", "without-swarm.md"]
 
 
 class Pages(unittest.TestCase):

@@ -195,11 +195,12 @@ def data(registry):
 
 def add_region(registry):
     registry.push("web:1")
-    sections = sections_of("add-region.md", {"fra-1": "m", "fra-2": "a", "ams-1": "b", "par-1": "c"})
-    follow(sections[""])
+    sections = sections_of("changes.md", {"fra-1": "m", "fra-2": "a", "ams-1": "b", "par-1": "c"})
+    start, plan, join = sections["Add a region"].split("\n### ")
+    follow(start)
     run("swarmplan plan && plan/bootstrap.sh --user deploy && swarmplan deploy")
-    follow(sections["Plan it"])
-    follow(sections["Apply it"])
+    follow(plan)
+    follow(join)
     assert set(lab.docker("node", "ls", "-f", "role=manager", "--format", "{{.Hostname}}").split()) == set("mbc")
     run("swarmplan drift --live")
     assert "survives the loss of one region" in run("swarmplan report --live -q")
