@@ -28,8 +28,8 @@ constexpr bool is_empty(const Releases& releases) { return releases.until <= rel
 inline constexpr Release kAfterAll{1'000'000, 0, 0};
 
 /// As `until`, of what the newest release that was read still has and a later one may not.
-inline constexpr Release kNewestRead{29, 10, 1};
-inline constexpr Release kAfterNewest{29, 10, 2};
+inline constexpr Release kNewestRead{29, 10, 2};
+inline constexpr Release kAfterNewest{29, 10, 3};
 
 /// The releases that a version may mean: "28.2" any 28.2.N, "28" any 28.N. Ignores what follows the numbers, as in
 /// "20.10.24+dfsg1". Returns nullopt if it does not begin with a number.

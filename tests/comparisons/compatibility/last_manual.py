@@ -16,9 +16,10 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "advice"))
 from manual_pages import DOCS, blocks_of, follow  # noqa: E402
 
 SWARMPLAN = pathlib.Path(sys.argv[1]).resolve()
-RELEASE = "9768b946"  # 0.9.0
+RELEASE = "c841edb9"  # 0.10.0
 PAGES = ["../README", "quick-start", "cluster", "services", "ci", "deploying", "changes", "outage", "recipes", "stacks",
-         "running-swarm", "machines", "network", "dns", "rehearsal", "report", "model", "lint", "data-quorums"]
+         "running-swarm", "machines", "network", "dns", "rehearsal", "report", "model", "lint", "data-quorums",
+         "from-compose", "add-region", "without-swarm"]
 # The manual shows these commands failing. All others exit with 0.
 EXIT_CODES = {
     ("../README", "swarmplan lint"): 1,
@@ -33,16 +34,11 @@ EXIT_CODES = {
     ("report", "swarmplan simulate nodes.txt stack.yml --fail wrk-1"): 1,
     ("report", "swarmplan report stack.yml --diff"): 1,
 }
-# The changelog names these rules, which stop an example.
-STOPPED_BY = {"examples/compose/shop.toml": "volume-left-behind"}
-# For each removed argument, the refusal has the first text, and the changelog has the second.
-REMOVED = {
-    "migrate .*--format sh": ("swarmplan migrate --apply", "`migrate --format sh` is gone"),
-    "maintain .*--format sh": ("swarmplan maintain --apply", "`maintain --format sh` is gone"),
-    "drift .*--format sh": ("it names the command", "`drift --format sh` is gone"),
-    "--strict ": ("CHANGELOG.md", "`--strict` and `--allow stale` are gone"),
-}
-CHANGELOG = (DOCS.parent / "CHANGELOG.md").read_text(encoding="utf-8")
+# docs/upgrading.md names these rules, which stop an example.
+STOPPED_BY = {}
+# For each removed argument, the refusal has the first text, and docs/upgrading.md has the second.
+REMOVED = {"maintain .*--check ": ("--ready", "`--check COMMAND` is now `--ready COMMAND`")}
+UPGRADING = (DOCS / "upgrading.md").read_text(encoding="utf-8")
 
 
 def commands_without_output(page):
@@ -71,7 +67,7 @@ class LastManual(unittest.TestCase):
                 codes |= {(page, command): done.returncode for command, done in runs if done.returncode != 0}
         self.assertEqual(codes, EXIT_CODES)
 
-    def test_each_other_command_is_accepted_or_leads_to_the_changelog(self):
+    def test_each_other_command_is_accepted_or_leads_to_an_upgrade_step(self):
         pages = [(self.release / f"docs/{page}.md").read_text(encoding="utf-8") for page in PAGES]
         commands = sorted({command for page in pages for command in commands_without_output(page)})
         blocks = [("text", f"$ {command}\n") for command in ["swarmplan init", "swarmplan plan", *commands]]
@@ -85,7 +81,7 @@ class LastManual(unittest.TestCase):
                     if removed:
                         refused.add(removed)
                         self.assertIn(REMOVED[removed][0], done.stdout)
-                        self.assertIn(REMOVED[removed][1], CHANGELOG)
+                        self.assertIn(REMOVED[removed][1], UPGRADING)
         self.assertEqual(refused, set(REMOVED))
 
     def test_each_example_is_planned(self):
@@ -99,7 +95,7 @@ class LastManual(unittest.TestCase):
                 self.assertEqual(done.returncode, 1 if rule else 0, done.stderr)
                 if rule:
                     self.assertIn(f"[{rule}]", done.stderr)
-                    self.assertIn(f"`{rule}` stops", CHANGELOG)
+                    self.assertIn(f"`{rule}` stops", UPGRADING)
 
 
 ARCHIVE = subprocess.run(["git", "-C", DOCS.parent, "archive", RELEASE, "README.md", "docs", "examples"],

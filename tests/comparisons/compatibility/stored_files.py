@@ -52,6 +52,7 @@ SPECS = {
     "14a2ae35/files/next.toml": (4, "db_postgres edge_agent shop_web shop_worker wiki_app wiki_db"),
     "14a2ae35/files/proxy.toml": (4, "api nginx"),
     "9768b946/files/cluster.toml": (6, "cache db web"),
+    "c841edb9/files/cluster.toml": (6, "db web"),  # Its job is no component.
 }
 SNAPSHOTS = {
     "6f390538/files/snapshot.json": (9, "shop_api shop_db"),
@@ -60,7 +61,7 @@ SNAPSHOTS = {
     "63cef025/files/nodes.txt": (5, ""),
     "9768b946/files/snapshot.json": (6, "shop_cache shop_db shop_web"),
 }
-# These files have a database without a volume and uploads without a pin, which stop a plan. The changelog tells their
+# These files have a database without a volume and uploads without a pin, which stop a plan. docs/upgrading.md tells their
 # users to fix or to allow that.
 UNMOUNTED = ["wiki/stack.yml", "wiki/next.yml", "wiki.yml"]
 ALLOWED_DB = "  # swarmplan: allow data-folder-not-mounted because it is filled at each start\n  db:\n"
@@ -118,7 +119,7 @@ class Reports(unittest.TestCase):
     NOT_COMPARED = {"63cef025": ["individual services", "assumptions", "downtime", "the location of data"],
                     "82fd1103": ["assumptions", "downtime", "the location of data"],
                     "e739d366": ["the location of data"], "526428cc": ["the location of data"],
-                    "14a2ae35": ["the location of data"], "9768b946": []}
+                    "14a2ae35": ["the location of data"], "9768b946": [], "c841edb9": []}
     AGAINST = ("report", "cluster.toml", "--against", "plan/report.json")
 
     def test_unchanged_files_have_no_changes(self):
@@ -167,7 +168,7 @@ class Layouts(unittest.TestCase):
             self.assertIn("node", differences("formatted.toml"))
 
     @unittest.skipUnless(shutil.which("docker"), "drift compares services with Docker's client")
-    def test_the_services_that_the_last_release_deployed_equal_their_spec(self):
+    def test_the_services_that_0_9_0_deployed_equal_their_spec(self):
         """The managers of that Swarm are not drained."""
         with in_copy_of(RELEASES / "9768b946/files"):
             drift = swarmplan("drift", "cluster.toml", "snapshot.json", "--format", "json", code=1)
@@ -182,7 +183,7 @@ class Layouts(unittest.TestCase):
 class Lint(unittest.TestCase):
     def test_every_line_of_a_baseline_excuses_its_finding(self):
         for release, checked in [("6f390538", "stacks"), ("c8e4f5af", "stack.yml"), ("82fd1103", "mail.yml"),
-                                 ("9768b946", "mail.yml")]:
+                                 ("9768b946", "mail.yml"), ("c841edb9", "mail.yml")]:
             with self.subTest(release), in_copy_of(RELEASES / release / "files"):
                 swarmplan("lint", checked, "--fail-on", "info", code=1)
                 swarmplan("lint", checked, "--baseline", "known.txt", "--strict-baseline")
@@ -228,6 +229,14 @@ class Plans(unittest.TestCase):
             self.assertIn("Data and losses were not compared", words)
 
     def test_deploy_json_of_the_last_release_is_read(self):
+        with beside_plan(RELEASES / "c841edb9/plan.tar.gz"):
+            compose = pathlib.Path("compose.yml")
+            compose.write_text(compose.read_text().replace("postgres:17", "postgres:17.2"))
+            words = said("plan", "--check", "--diff", code=1)
+            self.assertEqual(re.findall(r"[-+~] services? (\w+)", words), ["db"], words)
+            self.assertNotIn("not compared", words.lower())
+
+    def test_deploy_json_of_0_9_0_is_read(self):
         for variables in "plan", "deploy":
             with self.subTest(variables), beside_plan(DATA / f"upgrades/0.9.0-{variables}.tar.gz"):
                 wiki = pathlib.Path("wiki.yml")

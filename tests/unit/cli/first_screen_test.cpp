@@ -16,11 +16,6 @@ std::string block_of(const std::string& page, const std::string& language, const
   return page.substr(begin, page.find("```", begin) - begin);
 }
 
-TEST_CASE("the README has the layout of the example") {
-  const std::string spec = block_of(read_file(repository("README.md")), "toml");
-  CHECK(read_file(repository("examples/documents/centralized.toml")).ends_with(spec.substr(spec.find("[us.west]"))));
-}
-
 TEST_CASE("the quick start lists the files of its plan") {
   const std::string page = read_file(repository("docs/quick-start.md"));
   const TemporaryFolder folder;

@@ -120,7 +120,7 @@ TEST_CASE("unknown commands, options, choices and files get the nearest name") {
       {{"validate", spec}, "did you mean lint?"},
       {{"version"}, "did you mean --version?"},
       {{"simulate", spec, "--fial", "fra"}, "there is no option --fial; did you mean --fail?"},
-      {{"deploy", spec, "--strict"}, "there is no option --strict; if an earlier release had it, CHANGELOG.md says"},
+      {{"deploy", spec, "--strict"}, "there is no option --strict; if an earlier release had it, upgrading.md in"},
       {{"lint", spec, "--failon=error"}, "there is no option --failon; did you mean --fail-on?"},
       {{"plan", spec, "--output", "x"}, "did you mean --out?"},
       {{"plan", spec, "--out=", "--check"}, "--out= has no value"},

@@ -142,12 +142,12 @@ TEST_CASE("the fault of 29.8 is a warning, and faults of nearly every release ar
 
 TEST_CASE("engines that are certainly newer than the facts get one hint") {
   constexpr std::string_view rule = "engine-release-unknown";
-  const std::vector<text::Finding> found = only(judge_spec(zones("28.5", "29.10.2", "29.10.2")), rule);
+  const std::vector<text::Finding> found = only(judge_spec(zones("28.5", "29.10.3", "29.10.3")), rule);
   REQUIRE(found.size() == 1);
   CHECK(found[0].severity == text::Severity::info);
-  CHECK(found[0].message == "Docker Engine 29.10.2 is newer than 29.10.1, the last release that swarmplan knows");
+  CHECK(found[0].message == "Docker Engine 29.10.3 is newer than 29.10.2, the last release that swarmplan knows");
   CHECK(only(judge_spec(zones("29.11", "30", "30.1")), rule).size() == 1);
-  CHECK(only(judge_spec(zones("29", "29.10", "29.10.1")), rule).empty());
+  CHECK(only(judge_spec(zones("29", "29.10", "29.10.2")), rule).empty());
   CHECK(only(judge_spec(zones("", "", "")), rule).empty());
 }
 

@@ -1,0 +1,1 @@
+../../9768b946/files/mail.yml
