@@ -3,6 +3,7 @@ output with the page, and checks what each step has done. Run it with in_lab; te
 
 The page data needs IMAGES, the archive of save_images with a real PostgreSQL. Every other image is BusyBox.
 """
+import contextlib
 import itertools
 import os
 import pathlib
@@ -131,6 +132,49 @@ def check_password(section, writer):
     assert acknowledged <= stored_numbers()
 
 
+def backups():
+    return {path.name: path.read_bytes() for path in (lab.HOME / "backups").iterdir()}
+
+
+def run_as_cron(section):
+    """Runs the command of the page's crontab with the shell, folder and variables of cron. Returns whether it has
+    succeeded. Cron mails any output, so only a failure may have some."""
+    (command,) = re.findall(r"^0 3 \* \* \* ([^%\n]*)$", section, re.M)  # Cron ends a command at a percent sign.
+    with contextlib.chdir(lab.HOME):
+        ended, output = lab.run("env", "-i", f"HOME={lab.HOME}", "LOGNAME=deploy", "PATH=/usr/bin:/bin",
+                                "SHELL=/bin/sh", "/bin/sh", "-c", command)
+    print(f"cron: {command}\n{output}exit code {ended}", flush=True)
+    assert bool(output) == (ended != 0)
+    return ended == 0
+
+
+def check_failed_backup(section):
+    before = backups()
+    assert not run_as_cron(section)
+    assert backups() == before
+
+
+def check_schedule(section):
+    """Its last backup is the only one with the mark `scheduled`."""
+    (lab.HOME / ".ssh/config").write_text(
+        "".join(f"Host {node}\nHostName 192.168.77.{number}\n" for number, node in enumerate("mab", 1)))
+    with contextlib.chdir(lab.HOME):
+        follow(section)
+    (first,) = backups()
+    old = [f"db-200001{day:02}-030000.dump" for day in range(1, 15)]
+    for name in old:
+        (lab.HOME / "backups" / name).write_text(name)
+    allow = "psql -U postgres template1 -c 'alter database postgres allow_connections {}'"
+    lab.inside(task_of("shop_db"), allow.format("false"))
+    check_failed_backup(section)
+    lab.inside(task_of("shop_db"), allow.format("true"))
+    ask("update marks set mark = 'scheduled'")
+    assert run_as_cron(section)
+    *kept, newest = sorted(backups())
+    assert kept == [*old[2:], first]
+    assert (lab.HOME / "backups" / newest).stat().st_mode & 0o077 == 0
+
+
 def check_database(sections):
     lab.wait_for("the database", lambda: ask("select 1") == "1")
     ask("create table marks (mark text); insert into marks values ('saved'); create table numbers (number int)")
@@ -145,15 +189,20 @@ def check_database(sections):
     follow(restore)
     assert ask("select mark from marks") == "saved"
     writer.wait_for_more()
+    schedule, _, choose_backup = sections["Schedule a backup"].partition("### ")
+    check_schedule(schedule)
     lab.set_power("a", on=False)
+    check_failed_backup(schedule)
     follow(on_other_node)
     lab.wait_for("the new database", lambda: ask("select 1") == "1")
     assert task_of("shop_db")[0] == "b"
     assert ask("select count(*) from pg_tables where tablename = 'marks'") == "0"
     os.environ["db"] = task_of("shop_db")[1]
     before_restore = set(writer.acknowledged)
+    follow(choose_backup)
     follow(restore.replace("192.168.77.2", "192.168.77.3"))
-    assert ask("select mark from marks") == "saved"
+    assert ask("select mark from marks") == "scheduled"
+    assert run_as_cron(schedule)  # It finds the new node.
     after_restore = writer.wait_for_more() - before_restore
     writer.stop()
     assert before_backup | after_restore <= stored_numbers()
