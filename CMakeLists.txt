@@ -1,7 +1,7 @@
 cmake_minimum_required(VERSION 3.25)
 set(CMAKE_CXX_FLAGS_RELEASE -O2 CACHE STRING "The compiler's flags for the build type Release")
-project(swarmplan VERSION 0.10.0 DESCRIPTION "Plans Docker Swarm clusters across regions and zones" LANGUAGES CXX)
-set(SWARMPLAN_DATE 2027-01-08)  # of this version, for the manual page
+project(swarmplan VERSION 0.11.0 DESCRIPTION "Plans Docker Swarm clusters across regions and zones" LANGUAGES CXX)
+set(SWARMPLAN_DATE 2027-01-10)  # of this version, for the manual page
 
 if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
   set(CMAKE_BUILD_TYPE Release CACHE STRING "Debug, Release, RelWithDebInfo or MinSizeRel" FORCE)

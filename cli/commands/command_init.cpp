@@ -171,7 +171,7 @@ std::string command_for(const std::vector<std::string>& files, const std::string
   for (const planner::lint::DeployLine& line : lines)
     tell(streams, "    {}  # {}\n", command_for(line.files, path, arguments), line.place());
   throw Error(ExitCode::bad_input,
-              Message("no spec was written, because it is not known which files you deploy\n"
+              Message("no spec was written, because it is unknown which files you deploy\n"
                       "  fix: run the command above that has them, or name others with -f before each file"));
 }
 

@@ -156,7 +156,7 @@ WrittenPins add_pins(const rules::Facts& facts, const NodesOfServices& running, 
     lines[names.back()].insert(
         0, fmt::format("where = {}  # stays with its data\n", TomlLanguage::quote(edit.added.front())));
   }
-  written.note = fmt::format("The spec pins {} to ", text::folded(names, 4));
+  written.note = fmt::format("The spec pins {} to ", text::enumerate(names));
   written.note += is_guess ? "a node, and that node is a guess. To keep data that exists, name the machine that has it "
                              "under [cluster.labels]."
                            : "the node on which each runs now.";

@@ -57,18 +57,18 @@ def task_of(service):
 
 
 def readme(registry):
-    """The lab has four nodes, and not the hundred of the page."""
-    for name in "shop:1.0", "shop:1.1", "postgres:17":
+    """The lab has four nodes, and not the nine of the page."""
+    for name in "api:1.0", "shop:1.0", "shop:1.1", "postgres:17":
         registry.push(name)
-    sections = sections_of("../README.md", {"us-west-az-1-worker-1": "a"})
+    sections = sections_of("../README.md", {"fra-a-worker-1": "a"})
     for heading in "See what a layout survives", "Check a Compose file", "Lint in CI":
         for language, text in blocks_of(sections[heading]):
             if text.startswith("# "):
                 apply_block(language, text)
-    SPEC.write_text(SPEC.read_text().partition("[us.west]")[0] + lab.layout())
+    before, _, zones_and_services = SPEC.read_text().partition("[fra.a]")
+    SPEC.write_text(before + lab.layout() + zones_and_services[zones_and_services.index("[services."):])
     plain, _, with_swarmplan = sections["Deploy"].partition("`swarmplan deploy`")
     run("set -e\n" + next(text for language, text in blocks_of(plain) if language == "sh"))
-    os.environ["POSTGRES_PASSWORD"] = "change-me"
     run("swarmplan deploy")
     database = task_of("shop_db")
     follow(with_swarmplan)
