@@ -197,7 +197,7 @@ TEST_CASE("the fix for extends in a service does not ask for YAML") {
 
 TEST_CASE("any other guess gets the example of its table, which is valid beside a layout") {
   const std::vector<std::pair<std::string, std::string>> cases{
-      {"[goals]\nsurvive = ['zone']\n", "survive = { zone = 1 }"},
+      {"[goals]\nsurvive = ['zone', 2]\n", "survive = { zone = 1 }"},
       {"survive = true\n", "survive = { zone = 1 }"},
       {"[database]\ntype = 'mariadb'\n", "engine = "},
       {"[ssh]\nuser = 'ubuntu'\n", "ssh_user = "},
