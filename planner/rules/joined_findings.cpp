@@ -124,11 +124,10 @@ std::string message_of_part(const JoinedFinding& joined) {
 /// A head such as "services.web.ports" only says where the mistake is.
 bool states_fact(std::string_view head) { return head.find(' ') != std::string_view::npos; }
 
-/// A short head, such as "services.db mounts ./data", may not say what is wrong. The summary of the rule always does.
+/// A head such as "services.db mounts ./data" does not say what is wrong. The summary of the rule does.
 std::string with_summary(std::string_view head, const text::Finding& finding, int columns) {
-  constexpr int kShortHead = 72;
   const Rule* rule = find_rule(finding.rule);
-  if (rule == nullptr || text::width_of(head) > kShortHead) return std::string(head);
+  if (rule == nullptr || !rule->head_is_premise) return std::string(head);
   std::string both = std::string(head) + ": " + std::string(rule->page.summary);
   return text::width_of(both) <= columns ? both : std::string(head);
 }

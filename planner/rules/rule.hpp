@@ -138,6 +138,7 @@ struct Rule {
   bool advises_move = false;     // Its fix may move tasks, as do those of the group "placement".
   bool at_service_name = false;  // In a stack file, its findings are at the name of a service, and not at its replicas.
   bool converted_away = false;   // The conversion of a Compose file removes the mistake.
+  bool head_is_premise = false;  // The head of its message does not say what is wrong, so lint adds the summary.
   bool on_route = false;         // It finds a broken route of a reverse proxy, which clients outside the Swarm need.
   RulePage page = {};
   Check check = {};

@@ -107,6 +107,7 @@ class KeyEditor {
   std::map<const Entry*, Braces, std::greater<>> braces_;  // Inner tables come first.
   std::map<Path, std::size_t> new_table_positions_;
   std::vector<std::string> new_tables_;
+  bool needs_last_line_break_ = false;
 };
 
 KeyEditor::KeyEditor(std::string_view toml)
@@ -230,6 +231,7 @@ void KeyEditor::append_tables(const KeyChange& change) {
     new_tables_.push_back(fmt::format("{}[[{}]]", line_break_, dotted_key(change.path)));
     for (const std::string& key : keys_in(table)) new_tables_.back() += line_break_ + key;
   }
+  needs_last_line_break_ = true;
 }
 
 /// Returns the first entry of the text that has this path or leads through it, or null.
@@ -326,7 +328,7 @@ std::string KeyEditor::finish() {
   const std::size_t end = text::end_of_line(result, result.find_last_not_of(" \t\r\n") + 1);
   std::string tables;
   for (const std::string& table : new_tables_) tables += (end == 0 && tables.empty() ? "" : line_break_) + table;
-  if (!tables.empty() && end == result.size()) tables += line_break_;
+  if (needs_last_line_break_ && end == result.size()) tables += line_break_;
   return result.insert(end, tables);
 }
 

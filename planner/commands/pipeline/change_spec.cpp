@@ -84,8 +84,10 @@ class SpecChange {
     edited_bases_.clear();
     suggestion_.added.clear();
     layout::EditedSpec edited = facts_.dump ? layout::EditedSpec{import_with_roles(), ""} : edit_files(spec, name_new);
-    if (const std::string& zone = suggestion_.new_site; !zone.empty() && edited.obstacle.empty())
+    if (const std::string& zone = suggestion_.new_site; !zone.empty() && edited.obstacle.empty()) {
       edited = layout::add_site(edited.text, zone, target.counts.back(), regions_to_link(facts_.cluster, zone));
+      if (!edited.text.ends_with('\n')) edited.text += edited.text.find("\r\n") == std::string::npos ? "\n" : "\r\n";
+    }
     if (!edited.obstacle.empty()) return refuse(std::move(edited.obstacle));
     Assessed after = judged(edited.text);
     if (after.report && set_heartbeat(after.report->facts, edited.text, suggestion_)) after = judged(edited.text);

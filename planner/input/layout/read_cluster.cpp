@@ -63,7 +63,8 @@ void sort_by_position(std::vector<text::Finding>& findings) {
 
 Reading read_cluster(std::string_view text, std::string_view file, const model::FileLookup& read) {
   SpecReading reading = read_spec(text, file, read);
-  Decoder decoder{std::string(file), std::move(reading.findings), reading.complete, std::move(reading.damaged)};
+  Decoder decoder{std::string(file), std::move(reading.findings), reading.complete, std::move(reading.damaged),
+                  std::move(reading.empty_places)};
   Resolver resolver{reading.spec, decoder, {}, {}, {}, {}, 0, {}, {}, {}};
   if (text.find_first_not_of(" \t\r\n") == std::string_view::npos && !file.ends_with(".toml"))
     decoder.error("invalid-place", {}, "the file is empty, so the command that wrote it may have failed",

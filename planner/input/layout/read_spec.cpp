@@ -229,6 +229,7 @@ SpecReading read_spec(std::string_view text, std::string_view file, const model:
   }
   reading.findings = std::move(decoder.findings);
   reading.damaged = std::move(decoder.damaged);
+  reading.empty_places = std::move(decoder.empty_places);
   name_bases(reading.bases, reading.findings);
   return reading;
 }

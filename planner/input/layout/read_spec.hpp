@@ -1,5 +1,6 @@
 #pragma once
 // Reads the TOML text of a spec, with its sections and places. Reports every mistake.
+#include <map>
 #include <set>
 #include <string_view>
 #include <vector>
@@ -17,6 +18,7 @@ struct SpecReading {
   bool complete = true;                 // false: truncated by a syntax error, so missing keys mean nothing
   std::vector<text::Finding> findings;  // all errors
   std::set<text::SourceRange> damaged;  // as in Decoder
+  std::map<text::SourceRange, std::string> empty_places;  // as in Decoder
   std::vector<text::Allowance> allowances;
   std::vector<std::string> bases;  // as model::Cluster::bases
 };

@@ -80,7 +80,8 @@ TEST_CASE("commands that messages and pages name exist, with their options") {
   const ProgramDescription program = describe_program();
   std::vector<fs::path> files = files_in("planner", ".cpp");
   for (const fs::path& page : files_in("planner/output", ".md")) files.push_back(page);
-  for (const fs::path& page : files_in("docs", ".md")) files.push_back(page);
+  for (const fs::path& page : files_in("docs", ".md"))
+    if (page.filename() != "upgrading.md") files.push_back(page);  // That page names the options that are gone.
   for (const fs::path& page : files_in("examples", ".md")) files.push_back(page);
   files.emplace_back(planner::test::repository("README.md"));
 

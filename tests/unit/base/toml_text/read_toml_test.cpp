@@ -94,9 +94,10 @@ TEST_CASE("all mistakes on one-line zones are reported, and the rest is read") {
   CHECK(reading.table.at_path("us.west").as_table()->size() == 1);
 }
 
-TEST_CASE("reading goes on after a wrong value of one line, and ends at any other syntax error") {
-  const std::string text = "[us.west]\nname = shop\ny = = 2\nx = 1\nzone: a\n[us.east]\nz = b\n";
-  CHECK(reported(text) == "2:8 shop has no quotes\n3:5 there is a second =\n5:5 = is missing after zone");
+TEST_CASE("reading goes on after a wrong value of one line or a colon, and ends at any other syntax error") {
+  const std::string text = "[us.west]\nname = shop\ny = = 2\nx = 1\nzone: a\nrack a\n[us.east]\nz = b\n";
+  CHECK(reported(text) ==
+        "2:8 shop has no quotes\n3:5 there is a second =\n5:5 = is missing after zone\n6:6 = is missing after rack");
   const toml_text::TomlReading reading = toml_text::read_toml(text, "");
   CHECK(!reading.complete);
   CHECK(reading.table.at_path("us.west.x").value<int>() == 1);

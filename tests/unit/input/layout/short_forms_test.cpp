@@ -118,7 +118,7 @@ TEST_CASE("a short form with two possible meanings is an error at its own line")
            {"name = 'a'\n[cluster]\nname = 'b'\n" + kZone, "1: name and cluster.name are two keys for one setting"},
            {"workers = 6\n" + kZone, "1: unknown key workers at the top level"},
            {"[[nodes]]\nname = 'w'\nrole = 'worker'\nzone = 'a'\n" + kZone, "1: unknown key nodes at the top level"},
-           {"[us.west]\n[az-1]\nmanagers = 1\n", "1: us is neither a section nor a location with nodes"},
+           {"[us.west]\n[az-1]\nmanagers = 1\n", "1: us.west is neither a section nor a location with nodes"},
            {"[f.a]\nworkers = 'ten'\n", "2: f.a.workers: expected a whole number"},
            {"[f.a]\nworkers = ['10.0.0']\n", "2: f.a.workers[1]: \"10.0.0\" is neither an IP address nor a host name"},
            {kZone + "[dns]\nzone = 'a.example'\ndomain = 'b.test'\n", "5: dns.domain: b.test is not in the zone"},
