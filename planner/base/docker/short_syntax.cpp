@@ -86,7 +86,7 @@ std::optional<ShortPort> parse_port(std::string_view text) {
   if (!parts.back().empty() && !(port.published = parse_port_range(parts.back()))) return std::nullopt;
   parts.pop_back();
   std::string address = fmt::format("{}", fmt::join(parts, ":"));  // an IPv6 address contains colons
-  if (!parts.empty() && !holds_variable(address) && !is_address(address)) return std::nullopt;
+  if (!address.empty() && !holds_variable(address) && !is_address(address)) return std::nullopt;
   port.address = without_brackets(address);
   const int ports = port.published ? port.published->count() : target->count();
   if (ports != target->count() && target->count() != 1) return std::nullopt;

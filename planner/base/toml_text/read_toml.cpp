@@ -99,7 +99,7 @@ bool is_in_value_of_one_line(TokenScan scan) {
 bool is_pair_with_colon(const TokenScan& scan) {
   const std::string_view rest = scan.text.substr(scan.at, scan.text.find('\n', scan.at) - scan.at);
   return scan.open.empty() && scan.header_end.empty() && scan.last == Token::name && rest.starts_with(':') &&
-         rest.find_first_of("[{\"'") == std::string_view::npos &&
+         rest.find_first_of("[{|>\"'") == std::string_view::npos &&
          rest.find_first_not_of(": \t\r") != std::string_view::npos;
 }
 

@@ -124,7 +124,8 @@ text::Mistake header_mistake(const Notation& notation, const TokenScan& scan, co
         fmt::format("write [[{0}]] in both places for a list, or give its keys once under [{0}]", it.path));
   text::Mistake twice = header_twice(scan.key, it.path, line, it.key->source().begin == it.node->source().begin);
   // Zones of different regions often have the same name, and moving the keys would lose one of them.
-  if (it.path.find('.') == std::string::npos)
+  const toml::table& first = *open_table(*it.node);
+  if (it.path.find('.') == std::string::npos && (first.contains("managers") || first.contains("workers")))
     twice.help += fmt::format(". If they are two locations, write the whole name of each, as in [eu.west.{}]", it.path);
   return twice;
 }

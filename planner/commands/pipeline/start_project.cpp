@@ -159,7 +159,7 @@ PreparedRecipe prepare_recipe_from_files(const RecipeRequest& request, const Use
   prepared.written = recipes::write_recipe(recipe, prepared.service, stack.root, std::move(old));
   if (!prepared.written.is_complete) {
     prepared.refusal = fmt::format(
-        "the settings of {} do not fit into the recipe; write the recipe without --in, and copy them yourself",
+        "the settings of {} do not fit into the recipe; write the recipe in an empty folder, and copy them yourself",
         text::shortened(prepared.service));
     return prepared;
   }

@@ -6,6 +6,7 @@
 
 #include "planner/base/text/allowances.hpp"
 #include "planner/input/layout/engine_groups.hpp"
+#include "planner/input/layout/place_names.hpp"
 #include "planner/input/layout/read_spec.hpp"
 #include "planner/input/layout/resolve.hpp"
 

@@ -11,6 +11,7 @@
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/size_limits.hpp"
 #include "planner/base/text/word_list.hpp"
+#include "planner/base/toml_text/print_toml.hpp"
 #include "planner/base/toml_text/read_toml.hpp"
 #include "planner/input/layout/compose_settings.hpp"
 #include "planner/input/layout/decode_places.hpp"
@@ -27,14 +28,14 @@ bool find_empty_tables(const Item& item, const std::string& path, std::map<text:
   if (table == nullptr) return false;
   if (table->empty()) found.emplace(item.where, path);
   return std::ranges::all_of(items_of(*table), [&](const Item& inner) {
-    return find_empty_tables(inner, fmt::format("{}.{}", path, inner.key), found);
+    return find_empty_tables(inner, path + "." + toml_text::toml_key(inner.key).text(), found);
   });
 }
 
 /// In [us.west] and then [az-1], the second header does not continue the first.
 bool report_empty_places(Decoder& decoder, const Item& item) {
   std::map<text::SourceRange, std::string> empty;
-  if (!find_empty_tables(item, std::string(item.key), empty)) return false;
+  if (!find_empty_tables(item, toml_text::toml_key(item.key).text(), empty)) return false;
   for (const auto& [where, path] : empty)
     decoder.error("invalid-place", where, fmt::format("{} is neither a section nor a location with nodes", path),
                   fmt::format("give it nodes, such as workers = 3. If the headers below it are its zones, remove it, "
@@ -42,6 +43,20 @@ bool report_empty_places(Decoder& decoder, const Item& item) {
                               path));
   decoder.empty_places.merge(empty);
   return true;
+}
+
+/// A name that is close to that of a section may also be a region, as dus is to dns. Its keys decide.
+bool has_keys_of_section(const toml::table& table, std::string_view name) {
+  const auto section = std::ranges::find(kSpecRecord.fields, name, &Field::name);
+  if (section == kSpecRecord.fields.end() || section->extra.record == nullptr) return false;
+  const auto has_key = [&](const toml::table& keys) {
+    return std::ranges::any_of(section->extra.record->fields,
+                               [&](const Field& key) { return keys.contains(key.name); });
+  };
+  if (section->shape != Shape::record_map) return has_key(table);
+  return std::ranges::any_of(items_of(table), [&](const Item& each) {
+    return each.value->is_table() && (has_key(*each.value->as_table()) || each.value->as_table()->contains("image"));
+  });
 }
 
 /// Decodes a top-level key that is not a section. Returns false if it has reported the key as unknown.
@@ -54,14 +69,15 @@ bool decode_top(Decoder& decoder, const Item& item, Spec& spec) {
   }
   const toml::table& table = *item.value->as_table();
   const std::string_view near = text::nearest(item.key, sections);
-  if (yields_role(table) || (!decoder.complete && near.empty() && yields_attribute(table))) {
+  const bool is_section = has_keys_of_section(table, near);
+  if (yields_role(table) || (!decoder.complete && !is_section && yields_attribute(table))) {
     spec.places.push_back(decode_place(decoder, item, path));
     return true;
   }
-  if (near.empty()) {
+  if (!is_section) {
     if (report_misspelt_role(decoder, item, path)) return true;
     if (!decoder.complete) return true;  // the nodes may be after the syntax error
-    if (report_empty_places(decoder, item)) return true;
+    if (near.empty() && report_empty_places(decoder, item)) return true;
   }
   decoder.error(near.empty() ? "invalid-place" : "unknown-key", item.where,
                 near.empty()
@@ -150,10 +166,7 @@ const Field* misspelt_section(const toml::table& spec, const Item& item) {
   if (field == nullptr || text::is_listed(field->name, " services stack stacks ")) return nullptr;
   const toml::table* table = item.value->as_table();
   if (table == nullptr) return item.value->is_array_of_tables() ? field : nullptr;
-  if (field->shape != Shape::record) return field;
-  // Without any key of the section, it may also be a location whose nodes are missing.
-  const auto is_there = [&](const Field& key) { return table->contains(key.name); };
-  return std::ranges::any_of(field->extra.record->fields, is_there) ? field : nullptr;
+  return has_keys_of_section(*table, field->name) ? field : nullptr;
 }
 
 void decode_spec(Decoder& decoder, const toml::table& table, Spec& spec) {

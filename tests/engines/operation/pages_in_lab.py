@@ -133,7 +133,7 @@ def check_password(section, writer):
 
 
 def backups():
-    return {path.name: path.read_bytes() for path in (lab.HOME / "backups").iterdir()}
+    return {path.name: path.read_bytes() for path in (lab.HOME / "backups/shop_db/postgres").iterdir()}
 
 
 def run_as_cron(section):
@@ -163,7 +163,7 @@ def check_schedule(section):
     (first,) = backups()
     old = [f"db-200001{day:02}-030000.dump" for day in range(1, 15)]
     for name in old:
-        (lab.HOME / "backups" / name).write_text(name)
+        (lab.HOME / "backups/shop_db/postgres" / name).write_text(name)
     allow = "psql -U postgres template1 -c 'alter database postgres allow_connections {}'"
     lab.inside(task_of("shop_db"), allow.format("false"))
     check_failed_backup(section)
@@ -172,7 +172,7 @@ def check_schedule(section):
     assert run_as_cron(section)
     *kept, newest = sorted(backups())
     assert kept == [*old[2:], first]
-    assert (lab.HOME / "backups" / newest).stat().st_mode & 0o077 == 0
+    assert (lab.HOME / "backups/shop_db/postgres" / newest).stat().st_mode & 0o077 == 0
 
 
 def check_database(sections):

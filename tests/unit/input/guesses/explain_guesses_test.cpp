@@ -69,6 +69,9 @@ TEST_CASE("one run reports each mistake once, and no fix loses a zone or renames
   CHECK(has(kZone + "[service.worker]\nimage = 'x'\n", "did you mean services?"));
   CHECK(has(kZone + "workers = x\n[goal]\navailability = '99.9%'\n", "write 99.9"));
   CHECK(std::ranges::count(told("[eu.a]\nmanagers: 1\nworkers: 2\n"), '\n') == 2);
+  CHECK(!has(kZone + "[goals]\n[goals]\n", "locations"));
+  CHECK(has("[dus.a]\nmanagrs = 1\n", "did you mean managers?"));
+  CHECK(!has("[dus.a]\nmanagers = x\n", "dns"));
   // The guesses mtu and dns may be wrong, so the values are not checked as theirs.
   CHECK(std::ranges::count(
             told(kZone + "[eu.west.b]\nworkers = 1\n[[links]]\nbetween = ['eu.west.a', 'eu.west.b']\nmtt = '1h'\n"),

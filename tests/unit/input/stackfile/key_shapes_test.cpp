@@ -178,6 +178,7 @@ TEST_CASE("short syntax of ports and volumes") {
   CHECK(port->address == "127.0.0.1");
   CHECK(port->protocol == "udp");
   CHECK(docker::parse_port("[::1]:80:80")->address == "::1");
+  CHECK(docker::parse_port(":80:80").value().address.empty());
   CHECK(docker::parse_port("::1:80:80")->address == "::1");
   const auto variables = docker::parse_port("${IP:-127.0.0.1}:${PORT:-80}:${TARGET}/${PROTOCOL:-tcp/udp}");
   REQUIRE(variables);
