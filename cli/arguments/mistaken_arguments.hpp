@@ -10,7 +10,8 @@
 namespace cli {
 
 /// Ends the message about an option or a value that is unknown.
-inline constexpr std::string_view kIfRemoved = "; if an earlier release had it, upgrading.md in the manual says what to do";
+inline constexpr std::string_view kIfRemoved =
+    "; if an earlier release had it, upgrading.md in the manual says what to do";
 
 /// Returns the result for wrong arguments, which points to the help of `command`.
 Parsed wrong(const std::string& message, const std::string& command = "");

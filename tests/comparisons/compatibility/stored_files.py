@@ -61,8 +61,8 @@ SNAPSHOTS = {
     "63cef025/files/nodes.txt": (5, ""),
     "9768b946/files/snapshot.json": (6, "shop_cache shop_db shop_web"),
 }
-# These files have a database without a volume and uploads without a pin, which stop a plan. docs/upgrading.md tells their
-# users to fix or to allow that.
+# These files have a database without a volume and uploads without a pin, which stop a plan. docs/upgrading.md tells
+# their users to fix or to allow that.
 UNMOUNTED = ["wiki/stack.yml", "wiki/next.yml", "wiki.yml"]
 ALLOWED_DB = "  # swarmplan: allow data-folder-not-mounted because it is filled at each start\n  db:\n"
 UPLOADS = '    volumes: ["uploads:'
