@@ -12,7 +12,6 @@
 #include "planner/base/text/index.hpp"
 
 namespace planner::graph {
-namespace {
 
 struct WayLength {
   int unknown = 0;
@@ -25,6 +24,8 @@ struct WayLength {
     return std::tie(unknown, known, arcs, end) < std::tie(other.unknown, other.known, other.arcs, other.end);
   }
 };
+
+namespace {
 
 constexpr WayLength kNoWay{std::numeric_limits<int>::max()};
 
