@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "planner/base/text/framed_text.hpp"
-#include "planner/base/text/size_limits.hpp"
 #include "planner/base/yaml/print_yaml.hpp"
 #include "planner/base/yaml/slot_edits.hpp"
 #include "planner/base/yaml/yaml_compare.hpp"
@@ -202,9 +201,9 @@ std::optional<std::string> with_changes_in_place(std::string_view yaml, std::spa
 
 std::optional<std::string> with_members(std::string_view yaml, MemberChange change) {
   const std::string framed = text::framed(yaml);
-  if (read_yaml_nodes(framed, text::kDeepestYaml).mistake) return {};
-
   const YamlSource source(framed);
+  if (!source.is_valid()) return {};
+
   Slot slot = source.root();
   for (std::size_t depth = 0; depth < change.path.size(); ++depth) {
     const YamlNode& map = source.nodes()[slot.node];

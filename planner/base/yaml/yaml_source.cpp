@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "planner/base/text/size_limits.hpp"
 #include "planner/base/text/text_lines.hpp"
 #include "planner/base/yaml/yaml_comments.hpp"
 
@@ -22,8 +23,9 @@ std::string_view block_header(std::string_view yaml, const YamlNode& node) {
 }  // namespace
 
 YamlSource::YamlSource(std::string_view yaml) : index_(text::index_text(yaml)) {
-  constexpr std::size_t most_levels = 100;
-  YamlNodes read = read_yaml_nodes(yaml, most_levels);
+  YamlNodes read = read_yaml_nodes(yaml, text::kDeepestYaml);
+  if (read.mistake) return;
+  is_valid_ = true;
   nodes_ = std::move(read.nodes);
   comments_ = comments_of(index_, nodes_);
   for (const YamlAlias& alias : read.aliases) {

@@ -43,8 +43,11 @@ struct Slot {
 
 class YamlSource {
  public:
-  /// The text must be YAML that swarmplan's parser, read_yaml, accepts, and must outlive this object.
+  /// The text must outlive this object.
   explicit YamlSource(std::string_view yaml);
+
+  /// Returns false if the text is not YAML within the limits of read_yaml. No other function may then be called.
+  bool is_valid() const { return is_valid_; }
 
   std::string_view text() const { return index_.text; }
   /// Returns the text from `begin` up to, but not including, `end`.
@@ -85,6 +88,7 @@ class YamlSource {
   void find_content(Slot& slot) const;
 
   text::TextIndex index_;
+  bool is_valid_ = false;
   std::vector<YamlNode> nodes_;
   std::vector<text::Comment> comments_;
   /// The key is the parent node and the alias's index among its children.
