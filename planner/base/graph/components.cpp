@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <boost/pending/disjoint_sets.hpp>
+#include <boost/property_map/property_map.hpp>
 #include <numeric>
 
 #include "planner/base/text/index.hpp"
@@ -10,7 +11,9 @@
 namespace planner::graph {
 namespace {
 
-using DisjointSets = boost::disjoint_sets<int*, int*, boost::find_with_path_halving>;
+/// Boost also takes plain pointers, but does not find its functions for them after some other headers of Boost.Graph.
+using ByVertex = boost::iterator_property_map<int*, boost::typed_identity_property_map<int>>;
+using DisjointSets = boost::disjoint_sets<ByVertex, ByVertex, boost::find_with_path_halving>;
 
 }  // namespace
 
@@ -22,12 +25,14 @@ void Components::remove_edges() {
 }
 
 bool Components::add_edge(int a, int b) {
-  DisjointSets sets(ranks_.data(), parents_.data());
+  DisjointSets sets(ByVertex(ranks_.data()), ByVertex(parents_.data()));
   const int root_of_a = sets.find_set(a), root_of_b = sets.find_set(b);
   if (root_of_a != root_of_b) sets.link(root_of_a, root_of_b);
   return root_of_a != root_of_b;
 }
 
-int Components::root_of(int vertex) { return DisjointSets(ranks_.data(), parents_.data()).find_set(vertex); }
+int Components::root_of(int vertex) {
+  return DisjointSets(ByVertex(ranks_.data()), ByVertex(parents_.data())).find_set(vertex);
+}
 
 }  // namespace planner::graph
