@@ -32,7 +32,7 @@ case_stacks() {
   says 'variable B'
   export B=given
   deploy 1
-  says 'network mail' 'secret key' 'config outer' 'label disk=ssd' labels.sh
+  says 'network mail' 'secret key' 'config outer' 'label disk=ssd' 'swarmplan labels --apply'
   [[ -z $(docker service ls -q) ]] || fail 'a refused deploy has changed the Swarm'
   follow docker
   run 0 labels.sh
@@ -78,8 +78,10 @@ case_failures() {
   says 'its update is paused' 'non-zero exit (4)'
   passed 'a paused update'
   web 'sleep 9999' pause 'resources: {reservations: {memory: 900G}}'
-  deploy 1 --timeout 15
-  says 'no suitable node' 'insufficient resources'
+  deploy 1
+  says 'No node can run app_web' 'nothing was changed'
+  deploy 1 --timeout 15 --allow down:app_web
+  says 'waits for one that no node can take' 'as much unreserved memory or CPU'
   web 'sleep 9998'
   deploy 0
   passed 'a task that stays pending'

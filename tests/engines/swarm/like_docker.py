@@ -105,17 +105,20 @@ def deploy_with_docker(path, copy):
 
 
 def deploy_with_swarmplan(path):
-    """Allows all that an option allows, such as a service without a node. Returns the entries of the services."""
-    allowed = set()
+    """Allows all that an option allows, such as a service without a node. Returns the entries of the services from the
+    first run that was not refused, because a later run would find no difference."""
+    allowed, entries = set(), None
     while True:
         done = run(path, "swarmplan", "deploy", "-d", "--format", "json", *(f"--allow={each}" for each in allowed))
         assert done.stdout, f"exit code {done.returncode}: {done.stderr}"
         answer = json.loads(done.stdout)
-        if answer["result"] != "refused":
-            assert done.returncode == 0, done.stdout + done.stderr
-            return answer["services"]
+        if answer["result"] != "refused" and entries is None:
+            entries = answer["services"]
+        if done.returncode == 0:
+            return entries
         offered = {problem["allow"] for problem in answer["problems"] if problem.get("allow")}
         if offered <= allowed:
+            assert answer["result"] == "refused", done.stdout + done.stderr
             raise Refused(" ".join(problem["message"] for problem in answer["problems"]))
         allowed |= offered
 
