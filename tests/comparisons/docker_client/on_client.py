@@ -34,7 +34,8 @@ SERVICES = [
     ("environment: [A=1, B=x=y, C=]\nlabels: {a: 1, b: x, c: 1.10, d: 0x1F, e: 1e3, f: 010}", ""),
     ("environment: {A: 1, B: 1.50, C: \"true\", D: 1e21, E: 0.00001, F: 12345678901234567890}", ""),
     ("ports: [80, \"81\", \"8080:82\", \"53:53/udp\", \"9000-9002:90-92\", {target: 99, published: 98, mode: host}]", ""),
-    ("volumes: [dd:/d, \"dd:/e:ro\", \"dd:/n:nocopy\", /anon, \"/h:/h:rshared\", {type: tmpfs, target: /t, tmpfs: {size: 1000}}]",
+    ("# swarmplan: allow volume-left-behind because no task runs\n"
+     "volumes: [dd:/d, \"dd:/e:ro\", \"dd:/n:nocopy\", /anon, \"/h:/h:rshared\", {type: tmpfs, target: /t, tmpfs: {size: 1000}}]",
      "volumes: {dd: {driver: local, driver_opts: {o: bind, size: 1}, labels: [x=1]}}"),
     ("networks: [n]\ncap_add: [A]\ncap_drop: [ALL]\ndns: 1.1.1.1\ndns_search: [a.b]\nextra_hosts: [\"h:1.2.3.4\", \"i=::1\"]",
      "networks: {n: {attachable: true, internal: true, ipam: {config: [{subnet: 10.9.0.0/24}]}, labels: {a: b}}}"),

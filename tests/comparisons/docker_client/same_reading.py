@@ -28,6 +28,8 @@ c = { managers = 1, workers = 2 }
 [stack]
 compose = ["c.yml"]
 """
+# A changed file may write to its volume, which would stop the plan. The comment covers its only line.
+ALLOWANCE = "# swarmplan: allow volume-left-behind because no task runs\n"
 FORMS = ['"0"', "+10s", "1.s", "2000µs", "2.0", "80.0", '"${UNSET_HERE:-5}"', "1e2", "0b11", "1_000", "0o17", "010", ".5",
          "+3", '"1.5g"', "1h1.5m", "-1", '"${UNSET_HERE-a}"', "64 MiB"]
 # Refused on purpose though the client takes them; docs/compose.md has the reason for each.
@@ -87,7 +89,7 @@ def judge(binary, folder, number, text, client, stack_of):
     """stack_of: the client's reading of each stack so far, by its reading of the compose file."""
     home = pathlib.Path(folder, str(number))
     home.mkdir()
-    (home / "c.yml").write_text(text, encoding="utf-8")
+    (home / "c.yml").write_text(ALLOWANCE + text, encoding="utf-8")
     (home / "conf.txt").write_text("content\n", encoding="utf-8")
     (home / "spec.toml").write_text(SPEC, encoding="utf-8")
     if errors_of(binary, str(home / "c.yml")) or (client and not (given := client_reads(home / "c.yml"))):
