@@ -34,7 +34,8 @@ def run(command):
     print(f"$ {command}\n{output}", flush=True)
     assert ended == 0, ended
     if line := re.search('swarm_id = "[a-z0-9]+"', output):
-        SPEC.write_text(f"cluster.{line[0]}\n{SPEC.read_text()}")
+        before, table, after = SPEC.read_text().partition("[cluster]\n")
+        SPEC.write_text(f"{before}{table}{line[0]}\n{after}" if table else f"cluster.{line[0]}\n{before}")
     return output
 
 
