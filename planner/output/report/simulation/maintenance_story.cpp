@@ -175,9 +175,9 @@ void add_unknown(const Simulated& simulated, Section& section) {
     return;
   }
   if (!most.reserves)
-    section.blocks.emplace_back(plain(
-        "No service reserves CPUs or memory, so one node counts as enough for all tasks. Add `reserve` to count the "
-        "load."));
+    section.blocks.emplace_back(
+        plain("No service reserves CPUs or memory, so one node counts as enough for all tasks. To count the load, add "
+              "`deploy.resources.reservations` to the services."));
   else if (!most.unsized.empty())
     section.blocks.emplace_back(plain(fmt::format(
         "The spec does not give the {} of some nodes: they count as unlimited.", text::enumerate(most.unsized))));
