@@ -9,7 +9,7 @@ namespace {
 /// The plan has the engines n0 and n1, and one required service.
 drills::RehearsalPlan one_service() {
   drills::RehearsalPlan plan;
-  for (const char* name : {"n0", "n1"}) plan.engines.push_back({.name = name});
+  for (const char* name : {"n0", "n1"}) plan.engines.emplace_back().name = name;
   drills::ApplicationService& service = plan.application.emplace().services.emplace_back();
   service.deployed = "shop_db";
   service.needed = service.is_drill_target = true;
